@@ -25,7 +25,13 @@ def switch_policy(
     ],
     name: Annotated[
         Literal[
-            "four-eyes", "separate-duties", "strong-login", "complete-contracts", "hearing", "budget-by-payment-year"
+            "four-eyes",
+            "separate-duties",
+            "strong-login",
+            "complete-contracts",
+            "hearing",
+            "delivery",
+            "budget-by-payment-year",
         ],
         typer.Argument(help="The policy."),
     ],

@@ -1,6 +1,7 @@
 """The notification service's event handlers (reactions) for events about an application."""
 
 from services.notification.deadline.domain import find_escalations_to_withdraw
+from services.notification.delivery.handlers import record_notices_shown_in_cabinet
 from services.notification.notice.handlers import send_automatic_notices
 from services.notification.result_mail.handlers import request_result_files_for_email_if_due
 from shared.case.erasure import when_a_person_is_erased_then_remove_their_documents
@@ -21,6 +22,7 @@ async def when_case_changes_then_notify_and_withdraw_wrong_escalations(work: Uni
     """
     case = await load_case(work, row.subject or "")
     await send_automatic_notices(work, case)
+    await record_notices_shown_in_cabinet(work, case)
     request_result_files_for_email_if_due(work, case)
     for event in list(find_escalations_to_withdraw(case, work.now)):
         work.record_integration_event(case.subject, event)

@@ -7,3 +7,5 @@ days_before: 7
 beside_steps_working_days_before: 1
 # A recipient is reminded once, during this many last days of a recurring benefit or a right.
 benefit_end_days_before: 31
+# A notice becomes a clerk's task if its e-mail or SMS has no outcome after this many working hours.
+hand_over_after: {hours: 4}

@@ -283,7 +283,12 @@ class ApiClient(TypedRoutes):
         )
 
     def _add_user_headers(self, headers: Mapping[str, str]) -> dict[str, str]:
-        all_headers = {"Accept-Language": self.language, "User-Agent": self.browser, **headers}
+        all_headers = {
+            "Accept-Language": self.language,
+            "User-Agent": self.browser,
+            "Reglament-Policy": "delivery",
+            **headers,
+        }
         all_headers |= {name.decode(): value.decode() for name, value in build_source_address_headers()}
         if self.token:
             all_headers["Authorization"] = f"Bearer {self.token}"

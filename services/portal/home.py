@@ -9,6 +9,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import none_if_forbidden_or_not_found
 from services.portal.api_types import AccountNoticeListItem, PageMyApplicationListItem, WorkQueueTaskResponse
+from services.portal.cases.delivery.pages import count_notices_to_hand_over
 from services.portal.codes import is_new_installation
 from services.portal.demonstration.stories import demonstration_page
 from services.portal.disputes.hearing_deadlines import SittingTask, add_hearing_deadlines_to_tasks
@@ -120,8 +121,9 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
         names="true",
         after=visit.after,
     )
-    queue, waiting, beside_queue = await asyncio.gather(
+    queue, hand_overs, waiting, beside_queue = await asyncio.gather(
         none_if_forbidden_or_not_found(page),
+        count_notices_to_hand_over(visit),
         fetch_if_role_allows(visit, SITTING_PARTICIPANT_ROLES, visit.api.read("/api/commission/v1/waiting")),
         _fetch_sections_beside_queue(visit),
     )
@@ -140,6 +142,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
         escalated_groups=_group_tasks_by_step(row for row in rows if _is_escalated_to_user(visit, row)),
         selectable=_list_cases_selectable_for_bulk_action(visit, tasks),
         next=queue["next"] if queue else None,
+        hand_overs=hand_overs,
         **beside_queue,
     )
 

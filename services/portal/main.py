@@ -17,6 +17,7 @@ from services.portal.agencies import pages as agencies
 from services.portal.api_client import ApiError
 from services.portal.cases import case_file, draft, home_visits, known_applicant
 from services.portal.cases.case import case_page
+from services.portal.cases.delivery import pages as delivery
 from services.portal.cases.documents import download_attachment, download_case_document, download_receipt, receipt_page
 from services.portal.cases.incomplete import pages as incomplete
 from services.portal.cases.papers import document_by_verification_code_page, verify_document_page
@@ -94,6 +95,7 @@ ROUTES: tuple[PageRoute, ...] = (
     *budgets.ROUTES,
     *statement.ROUTES,
     *selection.ROUTES,
+    *delivery.ROUTES,
     *offices.ROUTES,
     *imports.ROUTES,
     *overview.ROUTES,

@@ -38,7 +38,13 @@ class Section:
 
 
 SECTIONS = (
-    Section("my-work", "{work}", (WORKER,), ("work", "selection", "visits"), adopted=("cases", "drafts", "sittings")),
+    Section(
+        "my-work",
+        "{work}",
+        (WORKER,),
+        ("work", "selection", "visits", "hand-overs"),
+        adopted=("cases", "drafts", "sittings"),
+    ),
     Section(
         "menu-applications",
         "/",

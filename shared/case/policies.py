@@ -22,6 +22,7 @@ class Policy(StrEnum):
     STRONG_LOGIN = "strong-login"
     COMPLETE_CONTRACTS = "complete-contracts"
     HEARING = "hearing"
+    DELIVERY = "delivery"
     BUDGET_BY_PAYMENT_YEAR = "budget-by-payment-year"
 
 

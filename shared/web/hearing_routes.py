@@ -144,15 +144,20 @@ async def record_delivery(
     return await by.execute(_record_delivery, application, command)
 
 
+def authorize_record_of_delivery(work: UnitOfWork, caller: Caller, case: Case) -> None:
+    """Admit an official of any office that the case has reached."""
+    held_at = {grant.provider for grant in caller.grants if grant.role in ROLES_THAT_RECORD_NOTICE_DELIVERY}
+    office = next(
+        (office for office in iter_offices_that_may_read_case(case) if office in held_at), case.registered.provider
+    )
+    work.actor = build_event_actor(caller, *ROLES_THAT_RECORD_NOTICE_DELIVERY, provider=office)
+
+
 async def _record_delivery(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: RecordAnnouncementDelivery
 ) -> str:
     case = await load_case(work, application)
-    held_at = {grant.provider for grant in acting.caller.grants if grant.role in ROLES_THAT_RECORD_NOTICE_DELIVERY}
-    office = next(
-        (office for office in iter_offices_that_may_read_case(case) if office in held_at), case.registered.provider
-    )
-    work.actor = build_event_actor(acting.caller, *ROLES_THAT_RECORD_NOTICE_DELIVERY, provider=office)
+    authorize_record_of_delivery(work, acting.caller, case)
     hearing = require_any_open_hearing(case)
     custodian = "intake" if isinstance(hearing, GrantHearing) else case.progress.custodian
     if custodian != case.service:
@@ -161,7 +166,7 @@ async def _record_delivery(
         stated, now = case.format_local_time(command.told_at), case.format_local_time(work.now)
         raise StatedTimeInFuture(stated=stated, now=now).attach_to_field("/told_at")
     delivered = build_notice_delivered_event(case, hearing, command.told_at, work.now)
-    if not (hearing.is_delivery_stated and delivered.told_at == hearing.told_at):
+    if not (hearing.delivery and hearing.is_delivery_stated and delivered.told_at == hearing.told_at):
         work.record_integration_event(case.subject, delivered)
     return case.subject
 

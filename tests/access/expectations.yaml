@@ -501,6 +501,11 @@ notification:
   GET /applications/{application}/papers: summary-readers
   GET /applications/{application}/channels: summary-readers
   GET /applications/{application}/notices/{notice}/paper: summary-readers
+  GET /applications/{application}/deliveries: officials auditor
+  GET /applications/{application}/notices/{notice}/letter: officials auditor
+  POST /applications/{application}/notices/{notice}/hand-over: officials
+  GET /hand-overs: officials*
+  GET /hand-overs/count: officials*
   GET /notices/packet: summary-readers
   POST /applications/{application}/notices: officials
   POST /applications/{application}/result-by-email: applicant clerk clerk@settlement

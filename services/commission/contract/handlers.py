@@ -36,6 +36,8 @@ from services.commission.contract.requisites import (
     require_may_enter_applicant_bank_account,
 )
 from shared.case.case import Case
+from shared.case.delivery.guard import require_time_from_delivery_over
+from shared.case.delivery.requests import find_invitation_to_sign
 from shared.case.disputes.complaints import list_complaints
 from shared.case.disputes.hearing_guard import require_no_open_hearing_on_decision
 from shared.case.loading import load_case
@@ -309,6 +311,7 @@ async def close_case(work: UnitOfWork, acting: ActorContext, application: UUID, 
         raise ContractContested(number=contested[0].number)
     step = case.get_current_step(SIGN_CONTRACT_STEP).code
     await require_no_open_hearing_on_decision(work, case, step)
+    await require_time_from_delivery_over(work, find_invitation_to_sign(case), work.now)
     open_step = case.progress.get_open_step(step)
     deadline = case.calculate_deadline(open_step) if open_step else None
     reason = Personal(person=case.person, text=command.reason)

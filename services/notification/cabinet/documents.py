@@ -3,11 +3,14 @@
 It has the same text as the message on the applicant's personal account page.
 """
 
+from datetime import datetime
 from typing import Any
 from uuid import UUID
 
 from services.notification.cabinet.messages import build_applicant_messages
+from services.notification.cabinet.next_step import describe_turn
 from services.notification.cabinet.renderer import LocalisedValueRenderer
+from services.notification.cabinet.turns import list_applicant_turns
 from shared.case.case import Case
 from shared.case.disputes.complaint_period import find_contestable_decision
 from shared.case.disputes.remedies import describe_how_to_complain, describe_remedies_against_refusal, find_refusal
@@ -24,6 +27,7 @@ from shared.documents.values import BilingualText, build_applicant_template_valu
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.kinds import DECISION_OUTCOMES
 from shared.refusal import NotFound
+from shared.texts.languages import LANGUAGES
 
 
 def list_notice_ids(case: Case) -> list[str]:
@@ -68,23 +72,34 @@ def build_notice_document(
     at = next(event.at for event in case.events.values() if str(event.id) == event_id)
     # The letter's heading has the number, and a refusal prints each answer below its objection.
     params = {name: value for name, value in notice_message["params"].items() if name not in ("number", "answers")}
+    outcome = _find_outcome_announced_to_applicant(case.events[UUID(event_id)])
+    turns = list_applicant_turns(case) if outcome == "granted" else ()
+    if signing := next((turn for turn in turns if turn.action == "sign-contract"), None):
+        params["next_step"] = {language: describe_turn(case, signing, language) for language in LANGUAGES}
     printed = {**notice_message, "params": params}
     values = {
-        "number": case.registered.number,
-        "day": format_date_in_case_time_zone(case, at),
-        "applicant": build_applicant_template_values(case),
-        **{part: _render_in_both_languages(case, printed, part) for part in ("title", "text")},
+        **build_letter_values(case, printed, at),
         **(
             {"signers": [signature], "signed": [signature], **_split_off_typed_reasons(case, printed)}
             if signature
             else {}
         ),
-        "given": [notice_message["params"][name] for name in ("sum", "months") if name in notice_message["params"]],
-        "remedies": describe_how_to_complain_or_reapply(case, UUID(event_id)),
+        "given": [params[name] for name in ("sum", "months") if name in params],
     }
     document = PdfDocument("notice", case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
-    is_refusal = _find_outcome_announced_to_applicant(case.events[UUID(event_id)]) == "refused"
-    return attach_objection_answers(document, case) if is_refusal else document
+    return attach_objection_answers(document, case) if outcome == "refused" else document
+
+
+def build_letter_values(case: Case, message: dict[str, Any], at: datetime) -> dict[str, Any]:
+    """Return the values of the form `notice` for a message that nobody signs."""
+    return {
+        "number": case.registered.number,
+        "day": format_date_in_case_time_zone(case, at),
+        "applicant": build_applicant_template_values(case),
+        **{part: _render_in_both_languages(case, message, part) for part in ("title", "text")},
+        "given": [],
+        "remedies": describe_how_to_complain_or_reapply(case, UUID(message["id"])),
+    }
 
 
 def _render_in_both_languages(case: Case, message: dict[str, Any], part: str) -> BilingualText:

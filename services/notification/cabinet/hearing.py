@@ -10,6 +10,7 @@ from services.notification.cabinet.placeholders import build_benefit_placeholder
 from services.notification.cabinet.titles import get_refusal_ground_title
 from shared.case.case import Case
 from shared.case.corrections import list_digests_of_removed_files
+from shared.case.delivery.record import NoticeWay
 from shared.case.disputes.hearing import HearingState, Objection, find_latest_hearing
 from shared.case.disputes.reduction import find_hearing_on_grant
 from shared.case.disputes.remedies import describe_how_to_complain_in_document
@@ -61,6 +62,12 @@ class HearingResponse(BaseModel):
     delivered_at: AwareDatetime | None = Field(description="When it reached the applicant, if an official stated that")
     object_until: AwareDatetime = Field(description="A later objection is still taken while the hearing is open")
     refuse_from: AwareDatetime = Field(description="When the refusal is possible without a waiver")
+    heard_from: AwareDatetime | None = Field(
+        None, description="From when the time has run from the delivery; null without one"
+    )
+    delivered_by: NoticeWay | None = Field(
+        None, description="How the announcement reached the applicant, or why it did not"
+    )
     waived_at: AwareDatetime | None
     waiver_scans: list[str]
     objections: list[ObjectionResponse]
@@ -81,6 +88,8 @@ def describe_hearing(case: Case) -> dict[str, Any] | None:
         "delivered_at": case.format_local_time(hearing.told_at) if hearing.is_delivery_stated else None,
         "object_until": case.format_local_time(hearing.object_until),
         "refuse_from": case.format_local_time(hearing.refuse_from),
+        "heard_from": hearing.heard_from and case.format_local_time(hearing.heard_from),
+        "delivered_by": hearing.delivery.way if hearing.delivery else None,
         "waived_at": case.format_local_time(waiver.happened_at) if waiver else None,
         "waiver_scans": [digest for digest in (waiver.scans if waiver else ()) if digest not in removed],
         "objections": [_describe_objection(case, o, hearing.state, removed) for o in hearing.objections],
@@ -99,14 +108,6 @@ def _describe_revocation(case: Case, hearing: RevocationHearing) -> dict[str, An
     outcome = {"reasons": revoked.reasons.text, "is_quashed": not find_standing_revocation(case)} if revoked else {}
     debt = {"debt": hearing.intent.debt} if hearing.intent.debt else {}
     return {"about": "revocation", **outcome, **debt}
-
-
-def find_pending_objection_deadline(hearing: Mapping[str, Any] | None) -> str | None:
-    """Return the deadline for objecting to an announced refusal, or None if the hearing is over or the applicant has replied."""
-    if not hearing or hearing["state"] != "open" or hearing["waived_at"]:
-        return None
-    has_objected = any(objection["at"] >= hearing["announced_at"] for objection in hearing["objections"])
-    return None if has_objected else str(hearing["object_until"])
 
 
 def _describe_objection(case: Case, objection: Objection, state: HearingState, removed: set[str]) -> dict[str, Any]:

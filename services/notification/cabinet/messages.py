@@ -26,7 +26,7 @@ from services.notification.cabinet.titles import get_action_title, get_benefit_s
 from shared.case.annulment import is_annulment_pending_or_done, is_event_about_annulment
 from shared.case.case import Case
 from shared.case.deadlines.applicant_turns import StartedApplicantStep, iter_started_applicant_document_steps
-from shared.case.delivery.requests import derive_document_request_id
+from shared.case.delivery.requests import derive_request_id
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.case.money.benefit_texts import describe_benefit
@@ -119,7 +119,7 @@ def _build_document_request_message(case: Case, turn: StartedApplicantStep) -> d
     due = {"due": case.format_local_time(turn.due)} if turn.due else {}
     content = build_message_content(case.procedure, "papers-asked", {"at": at, "documents": documents, **due})
     return {
-        "id": str(derive_document_request_id(case, turn.step.code)),
+        "id": str(derive_request_id(case, turn.step.code)),
         "at": at,
         "event": turn.started_by.name,
         **content,

@@ -1,89 +1,86 @@
-"""Works out whose turn it is in a case, what to do and by when. Lists, pages, letters, e-mails and SMS all use it."""
+"""Says whose turn it is in a case, what to do and by when: for lists and pages, and as a sentence for letters."""
 
-from collections.abc import Iterator
-from datetime import datetime
-from typing import Literal, NamedTuple
-from uuid import UUID
+from decimal import Decimal
+from typing import Any, Literal
 
-from services.notification.cabinet.payment_messages import find_event_prompting_bank_account_request
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.notification.cabinet.placeholders import build_display_name_placeholder
+from services.notification.cabinet.turns import ApplicantAction, ApplicantTurn, list_applicant_turns
+from shared.calendar.reason import format_day
 from shared.case.case import Case
-from shared.case.conversation import list_case_messages, list_documents_awaited_from_applicant
-from shared.case.delivery.requests import (
-    find_invitation_to_sign,
-    find_request_for_corrections,
-    find_request_for_documents,
-)
-from shared.case.disputes.hearing import find_latest_hearing
-from shared.case.disputes.reduction import find_open_hearing_on_grant
-from shared.case.money.payment_details import find_payment_hold_reason
-from shared.case.money.payment_orders import find_latest_news_of_contract_money
-from shared.case.money.payment_status import calculate_payment_status, is_granted_in_kind
+from shared.case.money.payment_details import pays_by_contract
+from shared.case.money.payment_status import calculate_payment_status
 from shared.case.money.recalculations import get_current_benefit
-from shared.contracts.commission import PaymentSentBack
-from shared.contracts.payment_details import PaymentHeld
-from shared.contracts.payment_orders import ContractPaymentReturned
+from shared.case.successors import get_contract_sum
+from shared.texts.amounts import format_money
+from shared.texts.languages import Language
+from shared.texts.texts import load_display_names
 
-ApplicantAction = Literal[
-    "object",
-    "correct-documents",
-    "bring-documents",
-    "sign-contract",
-    "replace-document",
-    "answer-expert",
-    "give-account",
-]
+OfficeAction = Literal["decide", "answer", "countersign", "answer-complaint", "pay", "give-goods"]
+Ending = Literal["paid", "sent", "goods-given"]
 
 
-class ApplicantTurn(NamedTuple):
-    """Something that the applicant is asked to do. `notice` is the id of the message that asks for it, if one does."""
+class NextStepResponse(BaseModel):
+    """Whose turn it is, what they are to do and by when. If it is nobody's, `action` says what became of the money."""
 
-    action: ApplicantAction
-    notice: UUID | None
-    due: datetime | None = None
-
-
-def list_applicant_turns(case: Case) -> list[ApplicantTurn]:
-    """Return what the applicant is asked to do now, the most important first."""
-    return [*_iter_turns_with_time_limit(case), *_iter_unanswered_questions(case), *_iter_account_requests(case)]
+    turn: Literal["applicant", "office", "nobody"]
+    action: ApplicantAction | OfficeAction | Ending
+    title: str = Field(examples=["Sign the contract"])
+    how: str | None = Field(None, description="Where and how the applicant does it")
+    due: AwareDatetime | None = None
 
 
-def _iter_turns_with_time_limit(case: Case) -> Iterator[ApplicantTurn]:
-    hearing = find_open_hearing_on_grant(case) or find_latest_hearing(case)
-    if hearing and hearing.is_open and not hearing.has_reply:
-        yield ApplicantTurn("object", hearing.announcement.id, hearing.object_until)
-    if request := find_request_for_corrections(case):
-        yield ApplicantTurn("correct-documents", request.notice, request.told_due)
-    if request := find_request_for_documents(case):
-        yield ApplicantTurn("bring-documents", request.notice, request.told_due)
-    if request := find_invitation_to_sign(case):
-        yield ApplicantTurn("sign-contract", request.notice, request.told_due)
+def describe_next_step(case: Case, state: dict[str, Any]) -> dict[str, Any] | None:
+    """Return `NextStepResponse` data, given the rest of the case's state. It is None if nothing is left to say."""
+    if turns := list_applicant_turns(case):
+        action, _, due = turns[0]
+        how = build_display_name_placeholder("next", f"{action}-how")
+        return {**_describe("applicant", action, case.format_local_time(due) if due else None), "how": how}
+    if signing := next((step for step in state["open"] if step["kind"] == "sign-contract"), None):
+        return _describe("office", "countersign", signing["due"])
+    if not case.progress.ended:
+        due = state["decision_due"]
+        return _describe("office", "decide" if due else "answer", due or state["total_due"])
+    if complaint := state["open_complaint"]:
+        return _describe("office", "answer-complaint", complaint["answer_by"])
+    if state["hearing"] and state["hearing"]["state"] == "open":
+        return _describe("office", "decide")
+    if case.is_erased or state["is_revoked"] or (state["succession"] or {}).get("cancelled"):
+        return None
+    if state["result"]["event"] in ("ContractSigned", "ContractTakenOver") and pays_by_contract(case.procedure):
+        is_paid = state["grant_payment"] and state["grant_payment"]["outcome"] == "paid"
+        return _describe("nobody", "paid") if is_paid else _describe("office", "pay")
+    return _describe_benefit_step(case, state["given"]) if state["given"] and not case.procedure.people else None
 
 
-def _iter_unanswered_questions(case: Case) -> Iterator[ApplicantTurn]:
-    messages = list_case_messages(case)
-    requests = {body.document: event.id for event, body in messages}
-    for document in list_documents_awaited_from_applicant(case):
-        yield ApplicantTurn("replace-document", requests.get(document))
-    if case.progress.custodian == "expertise" and not case.progress.ended:
-        for event, body in reversed([pair for pair in messages if pair[1].with_expert]):
-            if body.sender == "applicant":
-                break
-            yield ApplicantTurn("answer-expert", event.id)
+def _describe_benefit_step(case: Case, given: dict[str, Any]) -> dict[str, Any] | None:
+    gives = get_current_benefit(case)
+    if given["stopped"] or gives is None:
+        return None
+    if calculate_payment_status(case, gives).due:
+        return _describe("office", "give-goods" if given["goods"] else "pay", (given["pay_by"] or {}).get("due"))
+    if not given["payments"] or (last := given["payments"][-1])["back"]:
+        return None
+    return _describe("nobody", "goods-given" if given["goods"] else "paid" if last.get("paid_on") else "sent")
 
 
-def _iter_account_requests(case: Case) -> Iterator[ApplicantTurn]:
-    if not case.progress.ended or case.is_erased:
-        return
-    events = sorted(case.events.values(), key=lambda event: event.version, reverse=True)
-    news = find_latest_news_of_contract_money(case)
-    if isinstance(news, ContractPaymentReturned) and news.is_due:
-        yield ApplicantTurn("give-account", next(event.id for event in events if event.body is news))
-    gives = get_current_benefit(case) if find_payment_hold_reason(case) and not is_granted_in_kind(case) else None
-    if gives and calculate_payment_status(case, gives).due:
-        requests = (
-            event.id
-            for event in events
-            if isinstance(event.body, PaymentSentBack)
-            or (isinstance(event.body, PaymentHeld) and find_event_prompting_bank_account_request(case, event))
+def _describe(turn: str, action: str, due: str | None = None) -> dict[str, Any]:
+    title = build_display_name_placeholder("next", action)
+    return {"turn": turn, "action": action, "title": title, "how": None, "due": due}
+
+
+def describe_turn(case: Case, turn: ApplicantTurn, language: Language) -> str:
+    """Return the paragraph with which a letter or an e-mail tells the applicant what to do."""
+    texts = load_display_names("next-step")
+    sentences = [texts["lead"].render(language, {"title": getattr(texts[turn.action], language).lower()})]
+    if turn.due:
+        local = turn.due.astimezone(case.calendar.zone)
+        sentences.append(
+            texts["due"].render(language, {"day": format_day(local.date(), language), "time": f"{local:%H:%M}"})
         )
-        yield ApplicantTurn("give-account", next(requests, None))
+    sentences.append(getattr(texts[f"{turn.action}-how"], language))
+    is_paid_by_contract = turn.action == "sign-contract" and pays_by_contract(case.procedure)
+    if is_paid_by_contract and Decimal(amount := get_contract_sum(case) or "0"):
+        sentences.append(texts["contract-sum"].render(language, {"sum": format_money(amount)}))
+    return " ".join(sentences)

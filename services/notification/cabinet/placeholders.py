@@ -112,6 +112,7 @@ DISPLAY_NAME_RESOLVERS: Mapping[str, Callable[[RegulationEdition, str], Any]] = 
     "unit": lambda edition, code: edition.act.units[code].text_by_language,
     "what": lambda edition, code: get_benefit_title(edition.procedure, code),
     "attachment": lambda _, code: get_attachment_title(code),
+    "next": lambda _, code: load_display_names("next-step")[code].model_dump(),
     "status": lambda _, code: load_display_names("statuses")[code].model_dump(),
     "outcome": lambda _, code: load_display_names("outcomes")[code].model_dump(),
     "contradictions": lambda edition, _: [_contradiction_to_json(c) for c in edition.procedure.contradictions],

@@ -68,7 +68,7 @@ SUMMARY_FIELDS = (
     "total_due",
     "decision_due",
     "open",
-    "hearing",
+    "next_step",
     "open_complaint",
     "succession",
     "offices",
@@ -198,7 +198,7 @@ APPLICATION_STATE_PROJECTION = Projection(
     load_projection_context,
     build_application_read_model_row,
     person_column="person",
-    fold_version=25,
+    fold_version=26,
     inputs_version=get_calendar_and_display_names_version,
 )
 

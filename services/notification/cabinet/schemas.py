@@ -11,6 +11,7 @@ from pydantic_core import from_json, to_json
 
 from services.notification.cabinet.complaints import OpenComplaintResponse
 from services.notification.cabinet.hearing import HearingResponse
+from services.notification.cabinet.next_step import NextStepResponse
 from services.notification.cabinet.payment_details import PaymentDestinationResponse, PaymentDetailsResponse
 from services.notification.cabinet.payments import GrantPaymentResponse
 from services.notification.cabinet.placeholders import PLACEHOLDER_END, PLACEHOLDER_START, render_placeholder
@@ -409,6 +410,7 @@ class ApplicationStateResponse(BaseModel):
     corrections_asked: RequestedCorrectionsResponse | None
     hearing: HearingResponse | None = None
     open_complaint: OpenComplaintResponse | None = None
+    next_step: NextStepResponse | None = None
     pauses: list[TimeLimitPauseResponse]
     deadlines: list[CaseDeadline] = Field(description="The time limits that are running or were missed, by deadline")
     decision_due: AwareDatetime | None = Field(description="The deadline of the decision, while it is awaited")
@@ -469,6 +471,7 @@ class MyApplicationListItem(BaseModel):
     overdue: bool
     succession: SuccessionResponse | None = Field(None, description="Set if the case is or has a successor")
     open_complaint: OpenComplaintResponse | None = None
+    next_step: NextStepResponse | None = None
     object_until: AwareDatetime | None = Field(
         None, description="The time to object, while the applicant has not replied to an announced refusal"
     )

@@ -12,6 +12,7 @@ from typing import Any
 
 from services.notification.cabinet.complaints import describe_open_complaint
 from services.notification.cabinet.hearing import describe_hearing
+from services.notification.cabinet.next_step import describe_next_step
 from services.notification.cabinet.payment_details import describe_payment_details
 from services.notification.cabinet.payments import describe_grant_payment, list_benefit_payments
 from services.notification.cabinet.placeholders import (
@@ -77,7 +78,7 @@ RESULT_DOCUMENTS_URL_PATH = "/api/commission/v1/results/"
 
 def build_application_state(case: Case) -> JsonObject:
     events, progress = list(case.events.values()), case.progress
-    return {
+    state = {
         **_build_registration_fields(case),
         "status": build_application_status(case),
         "is_revoked": is_grant_revoked(case),
@@ -115,6 +116,7 @@ def build_application_state(case: Case) -> JsonObject:
         "contradictions": build_display_name_placeholder("contradictions"),
         **({"is_calculated": True} if case.procedure.is_calculated else {}),
     }
+    return {**state, "next_step": describe_next_step(case, state)}
 
 
 def _build_registration_fields(case: Case) -> JsonObject:

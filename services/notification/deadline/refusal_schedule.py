@@ -37,6 +37,9 @@ class RefusalScheduleResponse(BaseModel):
     refusal_due: AwareDatetime | None = Field(None, description="The deadline from which `announce_by` is counted back")
     object_until: AwareDatetime | None = None
     refuse_from: AwareDatetime | None = Field(None, description="After a waiver, the time of the waiver")
+    heard_from: AwareDatetime | None = Field(
+        None, description="From when the time has run from the delivery; null without one"
+    )
     objections: int = Field(0, description="The number of objections that have come")
     waived: bool = False
 
@@ -64,6 +67,7 @@ def describe_open_hearing(case: Case, hearing: AnyHearing) -> dict[str, Any]:
     return {
         "object_until": case.format_local_time(hearing.object_until),
         "refuse_from": case.format_local_time(hearing.earliest_refusal_time),
+        "heard_from": hearing.heard_from and case.format_local_time(hearing.heard_from),
         "objections": len(hearing.objections),
         "waived": hearing.waiver is not None,
     }

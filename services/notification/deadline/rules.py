@@ -41,6 +41,7 @@ class ReminderRules(BaseModel):
     days_before: int
     beside_steps_working_days_before: int
     benefit_end_days_before: int
+    hand_over_after: Term
 
     def calculate_reminder_time(self, term: Term, due: datetime) -> datetime | None:
         """Return when to send the reminder, or None if the time limit is too short for one."""

@@ -9,7 +9,9 @@ from zoneinfo import ZoneInfo
 
 from services.notification.cabinet.documents import describe_how_to_complain_or_reapply
 from services.notification.cabinet.messages import build_applicant_messages
+from services.notification.cabinet.next_step import describe_turn
 from services.notification.cabinet.renderer import LocalisedValueRenderer
+from services.notification.cabinet.turns import list_applicant_turns
 from services.notification.mail.contact import load_applicant_contact
 from services.notification.mail.pending import PendingMail
 from services.notification.mail.projections import FIRST_PAGE_KEY, fetch_unsent_messages
@@ -84,8 +86,10 @@ async def compose_email_to_applicant(
     remedies = await load_and_add_appeal_authority_to_texts(
         work, case.edition, describe_how_to_complain_or_reapply(case, message) or {}
     )
+    turns = [] if is_warning else sorted(list_applicant_turns(case), key=lambda turn: turn.notice != message)
     paragraphs = [
         rendered["text"],
+        *(describe_turn(case, turn, language) for turn in turns[:1]),
         *(text[language] for text in remedies.values()),
         *_build_document_links_paragraph(case, language),
         build_email_footer(case, await load_office_details(work, case.registered.provider), language),

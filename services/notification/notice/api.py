@@ -6,6 +6,7 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
+from services.notification.delivery.available_commands import list_hand_over_commands
 from services.notification.notice import handlers
 from services.notification.notice.handlers import APPLICATION_URL_PREFIX
 from services.notification.result_mail.available_commands import build_choose_result_by_email_command
@@ -47,7 +48,8 @@ async def list_application_commands(
     mailing = (
         [await build_choose_result_by_email_command(work, case)] if "mail" in get_service_node(request).loops else []
     )
-    commands = await filter_available_commands(request, selection.apply([command_offer, *mailing], case), case)
+    offers = [command_offer, *mailing, *list_hand_over_commands(case, work.now, language)]
+    commands = await filter_available_commands(request, selection.apply(offers, case), case)
     for command in commands:
         if (
             command.name == "notify" and is_open and not command.blocked

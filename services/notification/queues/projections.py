@@ -216,7 +216,7 @@ WORK_QUEUE_PROJECTION = Projection(
     load_projection_context,
     build_task_read_model_rows,
     person_column="person",
-    fold_version=16,
+    fold_version=17,
     inputs_version=get_calendar_and_display_names_version,
 )
 

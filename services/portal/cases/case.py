@@ -19,6 +19,7 @@ from services.portal.cases.conversation import (
     fetch_conversation,
     prepare_inline_forms,
 )
+from services.portal.cases.delivery.pages import fetch_deliveries
 from services.portal.cases.documents import fetch_case_documents
 from services.portal.cases.examination import fetch_case_expertise
 from services.portal.cases.person import fetch_applicant_and_office
@@ -130,9 +131,10 @@ async def case_page(visit: PortalRequestContext) -> Response:
     """Notification's answer comes first, because the state says which other services know anything about the case."""
     application, query = visit.request.path_params["application"], visit.request.query_params
     view = _CaseView(visit, application, query.get("after"), _choose_part(visit))
-    state, channels, notice_commands, notices = await asyncio.gather(
+    state, channels, deliveries, notice_commands, notices = await asyncio.gather(
         fetch_case_state(visit, application, view.after),
         view.fetch_notice_channels(),
+        fetch_deliveries(visit, application, view.after),
         view.fetch_commands("notification"),
         view.fetch_documents("notification"),
     )
@@ -165,6 +167,7 @@ async def case_page(visit: PortalRequestContext) -> Response:
         person=person,
         conversation=conversation,
         channels=channels,
+        deliveries=deliveries,
         papers=papers + notices,
         **sections,
         **command_sections,
@@ -200,6 +203,7 @@ async def _prepare_command_sections(
         "barred": by_section["barred"],
         "mine": by_section["task"],
         "hearing_commands": by_section["hearing"],
+        "delivery_commands": by_section["delivery"],
         "review_commands": by_section["review"],
         "complaints": await fetch_complaints(visit, application, by_section["complaint"]),
         "money": {"found": money, "commands": by_section["contract-money"]},

@@ -62,7 +62,6 @@ thread-earlier-file: {kk: "Бұрынғы файл", ru: "Прежний фай�
 thread-file-removed: {kk: "Қате файл алынды", ru: "Убран ошибочный файл", en: "Wrong file removed"}
 thread-erased: {kk: "Мәтін жойылған.", ru: "Текст удалён.", en: "The text was erased."}
 thread-take-at-counter: {kk: "Сұралған құжатты кеңседе қабылдау", ru: "Принять запрошенный документ в канцелярии", en: "Take the requested document at the counter"}
-thread-document-needed: {kk: "Құжаттардың бірін қайта жіберу керек", ru: "Один из документов нужно прислать заново", en: "The office needs one of your documents again"}
 thread-attach: {kk: "Құжатты тіркеу", ru: "Приложить документ", en: "Attach the document"}
 case-notes: {kk: "Қызметтік жазбалар", ru: "Служебные заметки", en: "Internal notes"}
 case-notes-private: {kk: "Өтініш берушінің кабинетінде көрінбейді", ru: "В кабинете заявителя их не видно", en: "Not shown in the applicant's cabinet"}

@@ -73,5 +73,5 @@ def _combine_hearing_schedules(schedules: list[RefusalScheduleResponse]) -> Refu
         return min(unannounced, key=lambda schedule: schedule["announce_by"] or "")
     if not schedules:
         return None
-    last = max(schedules, key=lambda schedule: (not schedule["waived"], schedule["refuse_from"] or ""))
+    last = max(schedules, key=lambda one: (not one["heard_from"], not one["waived"], one["heard_from"] or ""))
     return last | {"objections": sum(schedule["objections"] for schedule in schedules)}

@@ -33,7 +33,7 @@ hearing-if-silent:
   en: If you do nothing, the decision is made when the time has passed. You can complain of it.
 hearing-open-document: {kk: "Алдын ала шешімді ашу", ru: "Открыть предварительное решение", en: "Open the preliminary decision"}
 hearing-your-objections: {kk: "Сіздің қарсылығыңыз", ru: "Ваши возражения", en: "Your objections"}
-hearing-state-open: {kk: "Бас тарту туралы алдын ала хабарланды.", ru: "Заявитель предупреждён об отказе.", en: "A refusal is announced."}
+hearing-state-open: {kk: "Бас тарту туралы алдын ала шешім шығарылды.", ru: "Вынесено предварительное решение об отказе.", en: "A refusal is announced."}
 hearing-state-waived:
   kk: Өтініш беруші тыңдаудан бас тартты. Шешімді қазір қабылдауға болады.
   ru: Заявитель отказался от заслушивания. Решение можно принять сейчас.
@@ -80,10 +80,6 @@ hearing-delivered: {kk: "Табыс етілді", ru: "Вручено", en: "De
 hearing-objections-until: {kk: "Қарсылық мерзімі", ru: "Срок возражений", en: "Objections until"}
 hearing-waived: {kk: "Тыңдаудан бас тартты", ru: "Отказ от заслушивания", en: "Waived"}
 hearing-refuse-from: {kk: "Бас тартудың ең ерте уақыты", ru: "Отказ возможен не раньше", en: "Refusal possible from"}
-hearing-deliver-on-paper:
-  kk: Өтініш берушінің кабинеті де, электрондық поштасы да жоқ. Алдын ала шешімді басып шығарып, табыс етіңіз де, күнін жазыңыз.
-  ru: У заявителя нет ни кабинета, ни электронной почты. Распечатайте предварительное решение, вручите его и запишите день вручения.
-  en: The applicant has neither a cabinet nor an e-mail address. Print the preliminary decision, deliver it and record the day.
 hearing-objection: {kk: "Қарсылық: {}", ru: "Возражение: {}", en: "Objection: {}"}
 hearing-objection-at-counter: {kk: "Кеңседе берілген қарсылық: {}", ru: "Возражение, поданное в канцелярию: {}", en: "Objection at the counter: {}"}
 hearing-answer: {kk: "Мекеменің жауабы", ru: "Ответ учреждения", en: "The office's answer"}
@@ -163,10 +159,6 @@ complaint-through-chancellery: {kk: "кеңсе арқылы", ru: "через �
 complaint-enclosed: {kk: "Қоса берілгені", ru: "Приложено", en: "Enclosed"}
 complaint-scan-of-decision: {kk: "Шешімнің көшірмесі", ru: "Копия решения", en: "A copy of the decision"}
 complaint-scan-of-request: {kk: "Өтініштің көшірмесі", ru: "Копия заявления", en: "A copy of the request"}
-complaint-tell-on-paper:
-  kk: Өтініш берушіде кабинет те, электрондық пошта да жоқ. Қолхат пен нәтиже туралы хабарламаны басып шығарып, қолына беріңіз не поштамен жіберіңіз.
-  ru: У заявителя нет ни кабинета, ни электронной почты. Расписку и уведомление о результате распечатайте и вручите или отправьте почтой.
-  en: The applicant has neither a cabinet nor e-mail. Print the receipt and the notice of the outcome, and hand them over or post them.
 complaint-resumption-awaited:
   kk: Көмек әлі қайта жалғасқан жоқ. Мұны мекеме жасайды, сізден ештеңе талап етілмейді.
   ru: Помощь ещё не возобновлена. Это сделает учреждение, от вас ничего не требуется.

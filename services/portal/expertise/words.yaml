@@ -33,7 +33,6 @@ expert-points: {kk: "Балл", ru: "Балл", en: "Points"}
 expert-comment: {kk: "Түсіндірме", ru: "Комментарий", en: "Comment"}
 expert-comment-optional: {kk: "Түсіндірме (міндетті емес)", ru: "Комментарий (необязательно)", en: "Comment (optional)"}
 expert-questions: {kk: "Өтініш берушіге сұрақтар", ru: "Вопросы заявителю", en: "Questions to the applicant"}
-expert-has-asked: {kk: "Сарапшы сізге сұрақ қойды", ru: "Эксперт задал вам вопрос", en: "An expert has a question for you"}
 expert-read-question: {kk: "Оқып, жауап беру", ru: "Прочитать и ответить", en: "Read and answer"}
 expert-draft-keep: {kk: "Нобайды сақтау", ru: "Сохранить черновик", en: "Save the draft"}
 expert-draft-kept: {kk: "Нобай сақталды", ru: "Черновик сохранён", en: "The draft is saved"}

@@ -72,6 +72,8 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
         "applicant": "applicant#follow",
         "representative": "applicant#follow",
     },
+    "/hand-overs": {ANY_ROLE: "clerk#hand-over"},
+    "/cases/*/*hand-over": {ANY_ROLE: "clerk#hand-over"},
     "/selection/notify": {"executor": "executor#notify", ANY_ROLE: "clerk#forward"},
     "/selection*": {"head": "head#decide", "chancellery": "clerk#forward", "executor": "executor#queue"},
     "/sittings": {ANY_ROLE: "commission#past"},

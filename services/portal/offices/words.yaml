@@ -46,7 +46,7 @@ register-revoked-on: {kk: "Жалған құжаттарға байланыст�
 register-channel-paper: {kk: "Қағаз түрінде", ru: "На бумаге", en: "On paper"}
 register-channel-portal: {kk: "Портал арқылы", ru: "Через портал", en: "Through the portal"}
 register-open-complaint: {kk: "Шағым бар", ru: "Есть жалоба", en: "Has a complaint"}
-register-refuse-from: {kk: "Тыңдау: {0} күнінен бастап бас тартуға болады", ru: "Заслушивание: отказ возможен с {0}", en: "Hearing: a refusal is possible from {0}"}
+register-refuse-from: {kk: "Тыңдау: бас тартудың ең ерте күні – {0}", ru: "Заслушивание: отказ не раньше {0}", en: "Hearing: no refusal before {0}"}
 register-anew-of: {kk: "{0} ісінің орнына", ru: "Взамен дела {0}", en: "In place of {0}"}
 register-print: {kk: "Басып шығару", ru: "Печать", en: "Print"}
 register-download: {kk: "Excel-ге жүктеу", ru: "Скачать в Excel", en: "Download for Excel"}
@@ -111,7 +111,6 @@ deadline-overdue: {kk: "Мерзімі {0} өтті.", ru: "Срок истёк 
 deadline-missed-before: {kk: "Бұрынғы мерзімі ({0}) бұзылды.", ru: "Прежний срок ({0}) был нарушен.", en: "An earlier deadline, {0}, was missed."}
 deadlines-overdue: {kk: "Істің мерзімі өтті", ru: "Дело просрочено", en: "This case is overdue"}
 deadlines-missed: {kk: "Іс мерзімі бұзылып аяқталды", ru: "Дело завершено с нарушением срока", en: "This case missed a deadline"}
-decision-by: {kk: "Шешім мерзімі", ru: "Решение до", en: "Decision by"}
 decision-expected: {kk: "Шешім қабылдаудың соңғы мерзімі: {0}", ru: "Решение должны принять не позднее {0}", en: "The decision is due by {0}"}
 answer-expected: {kk: "Мекеме жауабының соңғы мерзімі: {0}", ru: "Вам должны ответить не позднее {0}", en: "The office must answer by {0}"}
 

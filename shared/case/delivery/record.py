@@ -7,6 +7,7 @@ from uuid import UUID
 
 from shared.case.case import Case
 from shared.case.events import CaseEvent
+from shared.contracts.conversation import MessagePosted
 from shared.contracts.delivery import NoticeHandedOver, NoticeShown, SmsDelivered
 from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived
 from shared.contracts.notification import ApplicantNotified, NoticeDelivered
@@ -25,6 +26,7 @@ class Delivery(NamedTuple):
     way: NoticeWay
     at: datetime
     record: CaseEvent | None = None
+    note: str | None = None
 
 
 def find_delivery(case: Case, notice: UUID, sent_at: datetime) -> Delivery | None:
@@ -37,11 +39,22 @@ def find_delivery(case: Case, notice: UUID, sent_at: datetime) -> Delivery | Non
 
 def find_hand_over(case: Case, notice: UUID) -> Delivery | None:
     """Return an official's standing record of the notice."""
-    records = [(e, e.body) for e in case.events.values() if type(e.body) is NoticeHandedOver and e.body.message == notice]
+    records = [
+        (e, e.body) for e in case.events.values() if type(e.body) is NoticeHandedOver and e.body.message == notice
+    ]
     if not records:
         return None
     event, latest = max(records, key=lambda pair: pair[0].version)
-    return None if latest.way == "retracted" else Delivery(latest.way, latest.told_at, event)
+    return (
+        None
+        if latest.way == "retracted"
+        else Delivery(latest.way, latest.told_at, event, latest.note.text if latest.note else None)
+    )
+
+
+def is_text_only_in_cabinet(case: Case, notice: UUID) -> bool:
+    """An e-mail or an SMS only says that somebody has written, so it does not deliver their question."""
+    return notice in case.events and isinstance(case.events[notice].body, MessagePosted)
 
 
 def _iter_deliveries(case: Case, notice: UUID) -> Iterator[Delivery]:
@@ -55,6 +68,8 @@ def _iter_deliveries(case: Case, notice: UUID) -> Iterator[Delivery]:
         match body:
             case NoticeShown():
                 yield Delivery("cabinet", event.at)
+            case NoticeDelivered() | SmsDelivered() if is_text_only_in_cabinet(case, notice):
+                continue
             case NoticeDelivered():
                 yield Delivery("email", event.at)
             case SmsDelivered():

@@ -40,8 +40,8 @@ class ApplicantRequest:
         return self.count_from(delivery.at) if delivery and delivery.record else self.due
 
 
-def derive_document_request_id(case: Case, step: str) -> UUID:
-    """No event records that a step asks for documents, so its message cannot have an event's id."""
+def derive_request_id(case: Case, step: str) -> UUID:
+    """Return the id of a step's request that has no event of its own."""
     return uuid5(case.application, step)
 
 
@@ -57,7 +57,7 @@ def find_request_for_corrections(case: Case) -> ApplicantRequest | None:
 
 def find_request_for_documents(case: Case) -> ApplicantRequest | None:
     opened = _find_open_step(case, BRING_DOCUMENTS_STEP_KIND)
-    return _build_request(case, opened, derive_document_request_id(case, opened.step.code)) if opened else None
+    return _build_request(case, opened, derive_request_id(case, opened.step.code)) if opened else None
 
 
 def find_invitation_to_sign(case: Case) -> ApplicantRequest | None:
@@ -66,7 +66,8 @@ def find_invitation_to_sign(case: Case) -> ApplicantRequest | None:
     if opened is None or "applicant" not in opened.missing_parts:
         return None
     drawn = [event for event in case.events.values() if isinstance(event.body, ContractDrawn)]
-    return _build_request(case, opened, max(drawn, key=lambda event: event.version).id) if drawn else None
+    latest = max(drawn, key=lambda event: event.version, default=None)
+    return _build_request(case, opened, latest.id if latest else derive_request_id(case, opened.step.code))
 
 
 def _find_open_step(case: Case, kind: str) -> OpenStep | None:

@@ -47,6 +47,14 @@ def find_decision_event(case: Case) -> CaseEvent | None:
     return None
 
 
+def is_notice_of_decision(event: CaseEvent) -> bool:
+    """A refusal for an unpaid fee ends the case at once, so it is its own notice."""
+    if isinstance(event.body, ApplicationRefused):
+        return event.body.ends is not None
+    is_notice = isinstance(event.body, ApplicantNotified | ResultIssued)
+    return is_notice and event.step is not None and event.step.outcome in DECISION_OUTCOMES
+
+
 def find_contestable_decision(case: Case) -> ContestableDecision | None:
     """Return the decision to grant or refuse against which the applicant can complain, or None if the case is undecided.
 

@@ -1,21 +1,25 @@
 """Lists the decisions in a case against which the applicant can file a complaint, each with the filing deadline."""
 
+from collections.abc import Iterator
 from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
 
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
+from shared.case.delivery.record import find_delivery
 from shared.case.disputes.complaint_period import (
     ContestableDecision,
     calculate_complaint_deadline,
     find_contestable_decision,
     find_contestable_decision_to_stop_benefit,
     find_decision_event,
+    is_notice_of_decision,
 )
 from shared.case.disputes.complaints import is_money_revoked, list_reductions_to_undo
 from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.disputes.stops import find_active_decision_to_stop_benefit, get_stop_id
+from shared.case.events import CaseEvent
 from shared.case.money.reductions import list_standing_reductions
 from shared.case.successors import find_decision_cancelled_event, find_grant_replaced_event
 from shared.contracts.commission import GrantStopped
@@ -25,12 +29,13 @@ from shared.contracts.complaints import ComplaintSubject
 class Grievance(NamedTuple):
     """A decision or other matter in a case about which the applicant could file a complaint.
 
-    `contested` is the id of its event, and `complain_by` the deadline, if known.
+    `contested` is the id of its event, and `complain_by` the deadline, if known. `notices` are the messages that told of it.
     """
 
     about: ComplaintSubject
     contested: UUID | None = None
     complain_by: datetime | None = None
+    notices: tuple[UUID, ...] = ()
 
 
 def identify_matter(case: Case, about: ComplaintSubject, contested: UUID | None) -> UUID | ComplaintSubject:
@@ -41,29 +46,43 @@ def identify_matter(case: Case, about: ComplaintSubject, contested: UUID | None)
     return contested if contested and about == "reduction" else about
 
 
-def list_contestable_decisions(case: Case) -> list[Grievance]:
+def list_contestable_decisions(case: Case, *, from_delivery: bool = False) -> list[Grievance]:
     """Return the decisions that the applicant can complain against now: a stop, reductions (newest first) and the decision.
 
-    Each is included only if it is in force and the applicant has been told of it. A revocation stands in for all.
+    Each is included only if it is in force and its notice was sent. A revocation stands in for all. With `from_delivery`,
+    a deadline is counted from the notice's delivery, and there is none before.
     """
     if case.is_erased or is_annulment_pending_or_done(case):
         return []
+    grievances = []
+    for about, contested, decision, notices in _iter_decisions_with_notices(case):
+        told_at = decision.told_at
+        if from_delivery and notices:
+            deliveries = (find_delivery(case, notice.id, notice.at) for notice in notices)
+            told_at = min((delivery.at for delivery in deliveries if delivery), default=None)
+        deadline = calculate_complaint_deadline(case, decision._replace(told_at=told_at))
+        grievances.append(Grievance(about, contested, deadline, tuple(notice.id for notice in notices)))
+    return grievances
+
+
+def _iter_decisions_with_notices(
+    case: Case,
+) -> Iterator[tuple[ComplaintSubject, UUID, ContestableDecision, list[CaseEvent]]]:
     if revoked := find_standing_revocation(case):
-        revocation = ContestableDecision(revoked.at, revoked.at, explains_complaint=True)
-        return [Grievance("revocation", revoked.id, calculate_complaint_deadline(case, revocation))]
-    acts = []
+        yield "revocation", revoked.id, ContestableDecision(revoked.at, revoked.at, explains_complaint=True), [revoked]
+        return
     if (
         (stopped := find_active_decision_to_stop_benefit(case))
         and (stop := find_contestable_decision_to_stop_benefit(case))
         and not (find_grant_replaced_event(case) or is_money_revoked(case))
     ):
-        acts.append(Grievance("stop", stopped.id, calculate_complaint_deadline(case, stop)))
+        yield "stop", stopped.id, stop, [stopped]
     for reduction in [] if is_money_revoked(case) else list_standing_reductions(case):
         if all(reduction.id != quashed.id for quashed in list_reductions_to_undo(case)):
             reduced = ContestableDecision(reduction.event.at, reduction.event.at, explains_complaint=True)
-            acts.append(Grievance("reduction", reduction.id, calculate_complaint_deadline(case, reduced)))
+            yield "reduction", reduction.id, reduced, [reduction.event]
     is_withdrawn = case.progress.ended is not None and case.progress.ended.outcome == "withdrawn"
     decided, decision = find_decision_event(case), find_contestable_decision(case)
     if decided and decision and decision.told_at and not (is_withdrawn or find_decision_cancelled_event(case)):
-        acts.append(Grievance("decision", decided.id, calculate_complaint_deadline(case, decision)))
-    return acts
+        notices = [e for e in case.events.values() if e.at >= decided.at and is_notice_of_decision(e)]
+        yield "decision", decided.id, decision, notices

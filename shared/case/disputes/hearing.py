@@ -11,6 +11,8 @@ from uuid import UUID
 
 from shared.case.award import is_sitting_protocol_final
 from shared.case.case import Case
+from shared.case.delivery.record import Delivery
+from shared.case.disputes.hearing_periods import HearingPeriods, count_hearing_from_delivery
 from shared.case.events import CaseEvent
 from shared.contracts.hearing import (
     AnnouncementDelivered,
@@ -61,6 +63,8 @@ class AnyHearing:
     - `object_until`: the deadline for objections.
     - `refuse_from`: the earliest time for the refusal.
     - `is_delivery_stated`: whether an official stated `told_at`. Otherwise it is the time of the announcement.
+    - `delivery`: how the announcement first reached the applicant, if it has.
+    - `refuse_from_delivery`: `refuse_from` as counted from that delivery, by whatever channel.
     - `objections`: those to every announcement for the same step, oldest first, even if the ground has changed since.
     - `waiver`: the waiver of this announcement, if any.
     """
@@ -70,6 +74,8 @@ class AnyHearing:
     is_delivery_stated: bool
     object_until: datetime
     refuse_from: datetime
+    delivery: Delivery | None
+    refuse_from_delivery: datetime | None
     objections: tuple[Objection, ...]
     waiver: HearingWaived | None
     state: HearingState
@@ -87,6 +93,11 @@ class AnyHearing:
     def earliest_refusal_time(self) -> datetime:
         """The first instant at which the office may refuse: `refuse_from`, or earlier if the applicant waived the hearing."""
         return min(self.refuse_from, self.waiver.happened_at) if self.waiver else self.refuse_from
+
+    @property
+    def heard_from(self) -> datetime | None:
+        """From when the applicant has really had the time to object, or None while the announcement has reached nobody."""
+        return self.earliest_refusal_time if self.has_reply else self.refuse_from_delivery
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,10 +136,13 @@ def find_latest_hearing(case: Case) -> Hearing | None:
     return Hearing(
         announcement=announcement,
         intent=intent,
-        told_at=periods.told_at,
-        is_delivery_stated=periods is not intent or intent.told_at > intent.happened_at,
-        object_until=periods.object_until,
-        refuse_from=periods.refuse_from,
+        **count_hearing_from_delivery(
+            case,
+            announcement,
+            periods.told_at,
+            HearingPeriods(periods.object_until, periods.refuse_from),
+            is_stated=periods is not intent,
+        ),
         objections=tuple(
             Objection(e.id, e.body, answers.get(e.id))
             for e in events

@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 from uuid import UUID
 
 from shared.case.case import Case
+from shared.case.delivery.guard import require_end_of_hearing
 from shared.case.disputes import hearing_refusals as refusals
 from shared.case.disputes.hearing import AnyHearing, Hearing, Objection, find_latest_hearing
 from shared.case.disputes.hearing_periods import calculate_hearing_periods, find_applicable_hearing_rule
@@ -175,8 +176,15 @@ def find_hearing_of_refusal(case: Case, step: str) -> Hearing | None:
     )
 
 
-def require_applicant_heard(
-    case: Case, step: str, ground: str, at: datetime, answers: Mapping[UUID, str], *, is_required: bool
+async def require_applicant_heard(
+    work: UnitOfWork,
+    case: Case,
+    step: str,
+    ground: str,
+    at: datetime,
+    answers: Mapping[UUID, str],
+    *,
+    is_required: bool,
 ) -> tuple[ObjectionAnswer, ...]:
     """Check that the applicant had the chance to object before `step` refuses the application on this ground at `at`.
 
@@ -187,7 +195,7 @@ def require_applicant_heard(
     """
     hearing = find_hearing_of_refusal(case, step)
     if is_required:
-        _require_hearing_held_on_refusal_reason(case, hearing, ground, at)
+        await _require_hearing_held_on_refusal_reason(work, case, hearing, ground, at)
     return collect_answers(case, hearing.objections if hearing else (), answers, is_required=is_required)
 
 
@@ -207,10 +215,12 @@ def collect_answers(
     )
 
 
-def _require_hearing_held_on_refusal_reason(case: Case, hearing: Hearing | None, ground: str, at: datetime) -> None:
+async def _require_hearing_held_on_refusal_reason(
+    work: UnitOfWork, case: Case, hearing: Hearing | None, ground: str, at: datetime
+) -> None:
     if hearing is None:
         raise refusals.RefusalNotAnnounced
     if hearing.intent.ground != ground:
         raise refusals.GroundNotAnnounced
-    if at < hearing.earliest_refusal_time:
-        raise refusals.NotHeardYet(refuse_from=case.format_local_time(hearing.earliest_refusal_time))
+    if at < (end := await require_end_of_hearing(work, case, hearing)):
+        raise refusals.NotHeardYet(refuse_from=case.format_local_time(end))

@@ -6,11 +6,14 @@ Both periods are counted from the date on which the applicant was told, even if 
 
 from datetime import date, datetime, time, timedelta
 from functools import lru_cache
-from typing import NamedTuple
+from typing import NamedTuple, TypedDict
 
 from shared.calendar.calendar import Calendar
 from shared.calendar.deadline import compute_applicant_deadline
 from shared.calendar.term import Term
+from shared.case.case import Case
+from shared.case.delivery.record import Delivery, find_delivery
+from shared.case.events import CaseEvent
 from shared.procedure.format import Procedure
 from shared.procedure.general_law import HearingRule, find_hearing_time_limits
 
@@ -21,6 +24,15 @@ APPROXIMATE_DAYS_BY_TIME_UNIT = {"minutes": 1 / 480, "hours": 1 / 8, "working_da
 class HearingPeriods(NamedTuple):
     object_until: datetime
     refuse_from: datetime
+
+
+class HearingTimes(TypedDict):
+    told_at: datetime
+    is_delivery_stated: bool
+    object_until: datetime
+    refuse_from: datetime
+    delivery: Delivery | None
+    refuse_from_delivery: datetime | None
 
 
 def find_applicable_hearing_rule(procedure: Procedure, day: date) -> HearingRule | None:
@@ -47,6 +59,35 @@ def calculate_hearing_periods(rule: HearingRule, calendar: Calendar, told_at: da
     object_until = compute_applicant_deadline(told_at, rule.object, calendar).at
     last_day = calendar.to_local_date(compute_applicant_deadline(told_at, rule.before, calendar).at)
     return HearingPeriods(object_until, max(object_until, calendar.get_working_intervals(last_day)[0].begin))
+
+
+def count_hearing_from_delivery(
+    case: Case, announcement: CaseEvent, told_at: datetime, stated: HearingPeriods, *, is_stated: bool
+) -> HearingTimes:
+    """Return a hearing's times, given those that its own events state. A hand-over can move them, but only to later."""
+    delivery, counted, to_day = (
+        find_delivery(case, announcement.id, announcement.at),
+        stated,
+        case.calendar.to_local_date,
+    )
+    if (
+        delivery
+        and to_day(delivery.at) > to_day(told_at)
+        and (rule := find_hearing_time_limits(to_day(announcement.at)))
+    ):
+        counted = max(stated, calculate_hearing_periods(rule, case.calendar, delivery.at))
+    if delivery and delivery.record:
+        stated = counted
+        if delivery.way != "not-found":
+            told_at, is_stated = max(told_at, delivery.at), True
+    return HearingTimes(
+        told_at=told_at,
+        is_delivery_stated=is_stated or told_at > announcement.at,
+        object_until=stated.object_until,
+        refuse_from=stated.refuse_from,
+        delivery=delivery,
+        refuse_from_delivery=counted.refuse_from if delivery else None,
+    )
 
 
 def calculate_last_day_to_announce_refusal(procedure: Procedure, calendar: Calendar, due: datetime) -> date | None:

@@ -5,14 +5,13 @@ A revocation is made in the application's newest case, and covers the earlier ca
 
 from collections.abc import Container, Iterable
 from dataclasses import dataclass
-from datetime import datetime
-from typing import TypedDict
 from uuid import UUID
 
 from shared.case.case import Case
 from shared.case.disputes.complaint_period import find_contestable_decision, find_decision_event
 from shared.case.disputes.complaints import is_money_revoked, list_complaints
 from shared.case.disputes.hearing import AnyHearing, HearingState, Objection
+from shared.case.disputes.hearing_periods import HearingPeriods, HearingTimes, count_hearing_from_delivery
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
 from shared.case.money.payment_status import get_granted_benefit
@@ -27,12 +26,8 @@ REVOCATION_DOCUMENT_KIND = "revocation"
 GRANT_ANNOUNCEMENT_KIND = "grant-announcement"
 
 
-class HearingFields(TypedDict):
+class HearingFields(HearingTimes):
     announcement: CaseEvent
-    told_at: datetime
-    is_delivery_stated: bool
-    object_until: datetime
-    refuse_from: datetime
     objections: tuple[Objection, ...]
     waiver: HearingWaived | None
     state: HearingState
@@ -130,12 +125,11 @@ def collect_replies_to_announcement(
     delivered = next((body for body in reversed(replies) if isinstance(body, RevocationNoticeDelivered)), None)
     periods, by_objection = delivered or intent, {answer.objection: answer for answer in answers or ()}
     is_dropped = any(isinstance(body, RevocationDropped) for body in replies)
+    decide_from = periods.reduce_from if isinstance(periods, ReductionIntended) else periods.revoke_from
+    stated = HearingPeriods(periods.object_until, decide_from)
     return HearingFields(
         announcement=announcement,
-        told_at=periods.told_at,
-        is_delivery_stated=delivered is not None or intent.told_at > intent.happened_at,
-        object_until=periods.object_until,
-        refuse_from=periods.reduce_from if isinstance(periods, ReductionIntended) else periods.revoke_from,
+        **count_hearing_from_delivery(case, announcement, periods.told_at, stated, is_stated=delivered is not None),
         objections=tuple(
             Objection(e.id, e.body, by_objection.get(e.id))
             for e in events

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator
 from datetime import date
 from decimal import Decimal
 from typing import TypeGuard
+from uuid import UUID
 
 from shared.calendar.deadline import add_months
 from shared.case.case import Case
@@ -122,3 +123,9 @@ def iter_raises(events: Iterable[ApplicationDetermined | BenefitRecalculated]) -
         if is_recalculation_by_official(event) and before and after and Decimal(after.total) > Decimal(before.total):
             yield index, before, after
         before = after
+
+
+def list_signed_recalculations(case: Case) -> list[tuple[BenefitRecalculated, UUID | None]]:
+    """Return the recalculations that have a decision of their own, oldest first, each with its signer."""
+    events = sorted(case.events.values(), key=lambda event: event.version)
+    return [(e.body, e.author) for e in events if is_recalculation_by_official(e.body) and not e.body.is_carried_on]

@@ -1,5 +1,6 @@
 """Finds the channels through which a notice or a document can reach the applicant of a case."""
 
+from datetime import datetime
 from uuid import UUID
 
 from shared.case.case import Case
@@ -8,7 +9,7 @@ from shared.case.people.representation import (
     get_representative,
     is_case_within_login_scope,
 )
-from shared.contracts.intake import CabinetAccessChanged
+from shared.contracts.intake import CabinetAccessChanged, RepresentativeNamed
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
@@ -16,18 +17,21 @@ from shared.texts.languages import Language
 
 async def can_notify_applicant_online(work: UnitOfWork, case: Case) -> bool:
     """Return whether the applicant, or a representative with a valid power of attorney, can log in and read this case."""
-    if case.registered.channel == "portal":
-        return True
-    readers = [case.registered.applicant.account]
+    return case.registered.channel == "portal" or await find_start_of_online_access(work, case) is not None
+
+
+async def find_start_of_online_access(work: UnitOfWork, case: Case) -> datetime | None:
+    """Return since when the applicant or their representative is known to be able to read the case, if either can."""
+    readers = [(case.registered.applicant.account, case.registered.happened_at)]
     representative = get_representative(case)
     if representative and representative.account:
-        end = get_power_of_attorney_expiry(case, representative)
-        readers += [representative.account] if end and work.now < end else []
-    for account in readers:
+        end, named = get_power_of_attorney_expiry(case, representative), case.get_latest_event(RepresentativeNamed)
+        readers += [(representative.account, (named or case.registered).happened_at)] if end and work.now < end else []
+    for account, since in readers:
         access = await load_account_online_access(work, account)
         if access and is_case_within_login_scope(case, access.counter_scope):
-            return True
-    return False
+            return min(max(since, access.happened_at), work.now)
+    return None
 
 
 async def load_account_online_access(work: UnitOfWork, account: UUID) -> CabinetAccessChanged | None:

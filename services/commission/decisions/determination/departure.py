@@ -93,7 +93,9 @@ async def require_lower_sum_heard(
         return ()
     is_required = await load_policies_and_check_if_hearing_required(work, case, at)
     if hearing := find_hearing_of_refusal(case, step):
-        return require_applicant_heard(case, step, hearing.intent.ground, at, command.replies, is_required=is_required)
+        return await require_applicant_heard(
+            work, case, step, hearing.intent.ground, at, command.replies, is_required=is_required
+        )
     if is_required:
         raise LowerSumNotAnnounced
     return ()

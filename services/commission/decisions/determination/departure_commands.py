@@ -8,6 +8,7 @@ from services.commission.decisions.determination import api
 from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
 from services.commission.decisions.determination.refusals import LowerSumNotAnnounced
 from shared.case.case import Case
+from shared.case.delivery.guard import NoticeNotDeliveredYet
 from shared.case.disputes.hearing_guard import find_hearing_of_refusal
 from shared.case.disputes.hearing_refusals import NotHeardYet, ObjectionNotAnswered
 from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
@@ -47,7 +48,13 @@ async def offer_departing_grant(
         required_fields=(*grant.required_fields, *required),
         omitted_fields=omitted if has_formula else (*omitted, "departure_sum"),
         example={**grant.example, **({"departure_sum": "0.01"} if has_formula else {})},
-        example_refusals=(LessThanBefore, LowerSumNotAnnounced, NotHeardYet, ObjectionNotAnswered),
+        example_refusals=(
+            LessThanBefore,
+            LowerSumNotAnnounced,
+            NotHeardYet,
+            NoticeNotDeliveredYet,
+            ObjectionNotAnswered,
+        ),
         summary_values={k: v for k, v in grant.summary_values.items() if k not in VALUES_THAT_A_DEPARTURE_MAY_CHANGE},
     )
     return [offer]

@@ -159,7 +159,9 @@ async def refuse_application(
     departure = await accept_ground_or_departure(work, case, command.ground, at, command.departure)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
     is_required = await load_policies_and_check_if_hearing_required(work, case, at)
-    answers = require_applicant_heard(case, step.code, command.ground, at, command.answers, is_required=is_required)
+    answers = await require_applicant_heard(
+        work, case, step.code, command.ground, at, command.answers, is_required=is_required
+    )
     calculation = await calculate_for_refusal(work, case, at)
     document = build_refusal_document(
         case, OFFICIAL_DECISION_STEP_KIND, command.ground, command.reasons, official, at, issuer.specimens

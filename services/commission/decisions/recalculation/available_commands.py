@@ -16,6 +16,7 @@ from services.commission.decisions.recalculation.facts import build_answers, lis
 from services.commission.decisions.recalculation.handlers import recalculate_benefit
 from services.commission.decisions.recalculation.hearing import apply_announced_change
 from shared.case.case import Case
+from shared.case.delivery.guard import NoticeNotDeliveredYet
 from shared.case.disputes.hearing_refusals import ObjectionNotAnswered
 from shared.case.disputes.reduction import ReductionHearing, find_open_reduction_hearing
 from shared.case.money.benefit_texts import describe_benefit
@@ -44,6 +45,7 @@ REFUSALS_OF_EXAMPLE = (
     refusals.RecalculationChangesNothing,
     refusals.ReductionNotAnnounced,
     refusals.ReductionNotHeardYet,
+    NoticeNotDeliveredYet,
     refusals.ReductionAwaitsRevocation,
     benefit_refusals.InsufficientBudget,
     benefit_refusals.ValueAlreadyPaidFor,

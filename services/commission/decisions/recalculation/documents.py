@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from decimal import Decimal
-from uuid import UUID
 
 from fastapi import Request
 
@@ -11,7 +10,7 @@ from services.commission.decisions.determination.handlers import OFFICIAL_DECISI
 from shared.case.case import Case
 from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.money.benefit_texts import describe_benefit
-from shared.case.money.recalculations import is_recalculation_by_official
+from shared.case.money.recalculations import list_signed_recalculations
 from shared.case.people.officials import load_official_name
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.documents.calculations import add_calculation
@@ -37,7 +36,7 @@ async def find_recalculation_by_code(
 
 
 def iter_recalculation_urls(case: Case) -> Iterator[str]:
-    for ordinal, _ in enumerate(_list_signed_recalculations(case), 1):
+    for ordinal, _ in enumerate(list_signed_recalculations(case), 1):
         yield f"{COMMISSION_API_PREFIX}/determinations/{case.application}/recalculations/{ordinal}/paper"
 
 
@@ -46,14 +45,9 @@ async def sign_recalculation(
 ) -> BenefitRecalculated:
     """Sign and store the decision, and return the event with the document's verification code."""
     document = _build_document(case, change, await load_official_name(work, work.actor.account), issuer.specimens)
-    location = build_recalculation_location(case, len(_list_signed_recalculations(case)) + 1)
+    location = build_recalculation_location(case, len(list_signed_recalculations(case)) + 1)
     stored = await issuer.store_and_sign_document(work, case, document, location, signature)
     return change.model_copy(update={"codes": {RECALCULATION_DOCUMENT_KIND: stored.code}})
-
-
-def _list_signed_recalculations(case: Case) -> list[tuple[BenefitRecalculated, UUID | None]]:
-    events = sorted(case.events.values(), key=lambda event: event.version)
-    return [(e.body, e.author) for e in events if is_recalculation_by_official(e.body) and not e.body.is_carried_on]
 
 
 def build_recalculation_location(case: Case, ordinal: int) -> str:
@@ -61,7 +55,7 @@ def build_recalculation_location(case: Case, ordinal: int) -> str:
 
 
 async def load_recalculation_document(request: Request, work: UnitOfWork, case: Case, ordinal: int) -> PdfDocument:
-    if not (found := _list_signed_recalculations(case)[ordinal - 1 :]):
+    if not (found := list_signed_recalculations(case)[ordinal - 1 :]):
         raise NotFound
     change, author = found[0]
     return _build_document(case, change, await load_official_name(work, author), is_demo_installation(request))

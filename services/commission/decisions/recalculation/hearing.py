@@ -1,6 +1,5 @@
 """The hearing that precedes a recalculation which lowers a payment."""
 
-from datetime import datetime
 from decimal import Decimal
 
 from services.commission.benefits.entitlement.chain import load_chain
@@ -15,6 +14,7 @@ from services.commission.decisions.recalculation.facts import (
     find_edits,
 )
 from shared.case.case import Case
+from shared.case.delivery.guard import require_end_of_hearing
 from shared.case.disputes.hearing_guard import collect_answers
 from shared.case.disputes.hearing_periods import calculate_hearing_periods
 from shared.case.disputes.reduction import ReductionHearing, find_open_reduction_hearing
@@ -39,8 +39,8 @@ async def announce_unheard_reduction(
     if lowers_a_payment(change.gives, before) and find_open_revocation_hearing(case):
         raise refusals.ReductionAwaitsRevocation
     rule = find_hearing_time_limits(case.calendar.to_local_date(work.now))
-    if not (rule and lowers_a_payment(change.gives, before)) or _was_reduction_heard(
-        case, change.gives, before, work.now
+    if not (rule and lowers_a_payment(change.gives, before)) or await _was_reduction_heard(
+        work, case, change.gives, before
     ):
         return False
     if not command.announce:
@@ -88,13 +88,13 @@ def apply_announced_change(case: Case, hearing: ReductionHearing) -> Facts:
     return apply_edits(collect_facts_of_month(case, intent.since), edits)
 
 
-def _was_reduction_heard(case: Case, gives: Giving, before: Giving, now: datetime) -> bool:
+async def _was_reduction_heard(work: UnitOfWork, case: Case, gives: Giving, before: Giving) -> bool:
     """Return False if no reduction was announced, or only a smaller one. Raises ReductionNotHeardYet."""
     hearing = find_open_reduction_hearing(case)
     if not (hearing and hearing.intent.gives) or lowers_a_payment(gives, before, hearing.intent.gives):
         return False
-    if now < hearing.earliest_refusal_time:
-        raise refusals.ReductionNotHeardYet(reduce_from=case.format_local_time(hearing.earliest_refusal_time))
+    if work.now < (end := await require_end_of_hearing(work, case, hearing)):
+        raise refusals.ReductionNotHeardYet(reduce_from=case.format_local_time(end))
     return True
 
 

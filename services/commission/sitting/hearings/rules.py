@@ -21,6 +21,7 @@ from services.commission.sitting.model.refusals import (
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.award import is_sitting_protocol_final
 from shared.case.case import Case
+from shared.case.delivery.guard import NoticeNotDeliveredYet, find_end_of_hearing
 from shared.case.disputes.hearing import Hearing, find_latest_hearing
 from shared.case.disputes.hearing_guard import build_intended_refusal_event, load_policies_and_check_if_hearing_required
 from shared.case.eligibility import calculate_for_refusal
@@ -35,9 +36,9 @@ from shared.documents.issuing import DocumentIssuer, DocumentToStore
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 MAX_CASE_NUMBERS_IN_ERROR = 10
-HearingObstacle = Literal["ground", "announcement", "period", "answer"]
+HearingObstacle = Literal["ground", "announcement", "delivery", "period", "answer"]
 """What a commission's refusal still needs before it can become final: a legal ground, an announcement to the applicant,
-the end of the period for objections, or an answer to an objection.
+its delivery, the end of the period for objections, or an answer to an objection.
 """
 
 
@@ -131,8 +132,10 @@ async def find_obstacle_to_final_refusal(
         return None
     if hearing is None:
         return RefusalThatBlocksProtocol(number, "announcement")
-    if at < hearing.earliest_refusal_time:
-        return RefusalThatBlocksProtocol(number, "period", hearing.earliest_refusal_time)
+    if (end := await find_end_of_hearing(work, case, hearing)) is None:
+        return RefusalThatBlocksProtocol(number, "delivery")
+    if at < end:
+        return RefusalThatBlocksProtocol(number, "period", end)
     is_answered = all(objection.id in item.answers for objection in hearing.objections)
     return None if is_answered else RefusalThatBlocksProtocol(number, "answer")
 
@@ -144,7 +147,7 @@ async def require_refusal_hearings_completed(
 
     Call this before saving the sitting.
 
-    Raises ItemsWithoutGround, ItemsNotAnnounced, ItemsNotHeardYet or ItemsWithUnansweredObjections.
+    Raises ItemsWithoutGround, ItemsNotAnnounced, NoticeNotDeliveredYet, ItemsNotHeardYet or ItemsWithUnansweredObjections.
     """
     found = [await find_obstacle_to_final_refusal(work, sitting.items[case.application], case, at) for case in cases]
     held = [refusal for refusal in found if refusal]
@@ -152,6 +155,8 @@ async def require_refusal_hearings_completed(
         raise ItemsWithoutGround(numbers=_join_case_numbers_for_error(groundless))
     if unannounced := [refusal for refusal in held if refusal.obstacle == "announcement"]:
         raise ItemsNotAnnounced(numbers=_join_case_numbers_for_error(unannounced))
+    if undelivered := [refusal for refusal in held if refusal.obstacle == "delivery"]:
+        raise NoticeNotDeliveredYet(numbers=_join_case_numbers_for_error(undelivered))
     if waiting := [refusal for refusal in held if refusal.until]:
         last = max(refusal.until for refusal in held if refusal.until)
         raise ItemsNotHeardYet(

@@ -7,6 +7,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.commission.sitting.hearings.rules import HearingObstacle, find_obstacle_to_final_refusal
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.case import Case
+from shared.case.delivery.record import NoticeWay
 from shared.case.disputes.hearing import Hearing, find_latest_hearing
 from shared.case.disputes.refusal_grounds import find_refusal_ground
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -31,6 +32,12 @@ class ItemHearingResponse(BaseModel):
 
     object_until: AwareDatetime
     refuse_from: AwareDatetime
+    heard_from: AwareDatetime | None = Field(
+        None, description="From when the time has run from the delivery; null without one"
+    )
+    delivered_by: NoticeWay | None = Field(
+        None, description="How the announcement reached the applicant, or why it did not"
+    )
     waived: bool
     objections: list[ItemObjectionResponse]
 
@@ -65,6 +72,8 @@ def _build_applicant_hearing_response(item: AgendaItem, case: Case, hearing: Hea
     return ItemHearingResponse(
         object_until=case.format_local_time(hearing.object_until),
         refuse_from=case.format_local_time(hearing.refuse_from),
+        heard_from=hearing.heard_from and case.format_local_time(hearing.heard_from),
+        delivered_by=hearing.delivery.way if hearing.delivery else None,
         waived=hearing.waiver is not None,
         objections=[
             ItemObjectionResponse(

@@ -29,6 +29,8 @@ from services.intake.cases.application.registration import StoredFiledDocument
 from shared.calendar.deadline import compute_applicant_deadline
 from shared.case import corrections
 from shared.case.case import Case
+from shared.case.delivery.guard import find_end_of_time_to_reply
+from shared.case.delivery.requests import find_request_for_corrections
 from shared.case.refusals import OperationNotAllowedByProcedure
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -93,8 +95,10 @@ async def accept_corrected_documents(
         raise NoOpenCorrectionRequest
     request, request_event = pending
     case.require_step_time_not_too_early(request.at, at, case.get_step_action(rules.during))
-    if at > request_event.until:
-        raise CorrectionDeadlinePassed(until=case.format_local_time(request_event.until), paragraph=rules.paragraph)
+    still_open = find_request_for_corrections(case)
+    until = await find_end_of_time_to_reply(work, still_open) if still_open else request_event.until
+    if until and at > until:
+        raise CorrectionDeadlinePassed(until=case.format_local_time(until), paragraph=rules.paragraph)
     filed = await validate_submitted_documents(work, case, request_event.documents, command.documents)
     application = await work.load_aggregate(Application, Application.create_id(case.application))
     application.record_corrected_documents(request.id, filed, channel, at)

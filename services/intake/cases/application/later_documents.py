@@ -16,6 +16,8 @@ from services.intake.cases.application.handlers import (
 )
 from services.intake.cases.application.refusals import ApplicantDeadlineNotYetPassed
 from shared.case.deadlines.total_deadline import BRING_DOCUMENTS_STEP_KIND
+from shared.case.delivery.guard import require_time_from_delivery_over
+from shared.case.delivery.requests import find_request_for_documents
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
@@ -66,6 +68,7 @@ async def record_documents_not_submitted(
     role = build_event_actor(caller, *OFFICIAL_ROLES, provider=case.registered.provider).role
     step = case.get_current_step(BRING_DOCUMENTS_STEP_KIND)
     deadline = case.calculate_deadline(case.require_open_step(step.code, None, work.now, work.now))
+    await require_time_from_delivery_over(work, find_request_for_documents(case), work.now)
     if deadline and work.now <= deadline.at:
         raise ApplicantDeadlineNotYetPassed(until=case.format_local_time(deadline.at))
     application = await work.load_aggregate(Application, Application.create_id(case.application))

@@ -8,6 +8,7 @@ from fastapi import APIRouter, Depends, Request, Response
 from pydantic_core import from_json
 
 from services.intake.access import INTAKE_API_PREFIX, OfficialCaller
+from services.intake.cases.application.complaints_summary import load_complaints_summary
 from services.intake.cases.application.expert_reports import can_read_expert_report
 from services.intake.cases.application.findings import load_appeal_options_response
 from services.intake.cases.application.receipt import (
@@ -79,7 +80,8 @@ async def get_application(
     case = await load_case_with_access_check(request, application, caller)
     work = await get_service_node(request).begin_unit_of_work()
     remedies = await load_appeal_options_response(work, case, language)
-    body = build_application_response(case, language, remedies, await load_figures_for_answers(work, case.edition))
+    complaints, figures = await load_complaints_summary(work, case), await load_figures_for_answers(work, case.edition)
+    body = build_application_response(case, language, remedies, complaints, figures)
     response.headers["ETag"] = format_etag(body.version)
     return body
 

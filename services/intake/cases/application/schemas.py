@@ -14,7 +14,7 @@ from services.intake.cases.application.answers import (
     build_fee_response,
     describe_questions_asked_of_agencies,
 )
-from services.intake.cases.application.complaints_summary import ComplaintsSummaryResponse, build_complaints_summary
+from services.intake.cases.application.complaints_summary import ComplaintsSummaryResponse
 from services.intake.cases.application.findings import (
     FiledReportResponse,
     RemediesResponse,
@@ -173,7 +173,11 @@ def get_corrected_form_answers(case: Case) -> dict[str, str]:
 
 
 def build_application_response(
-    case: Case, language: Language, remedies: RemediesResponse | None, figures: OperatorEnteredReferenceAmounts
+    case: Case,
+    language: Language,
+    remedies: RemediesResponse | None,
+    complaints: ComplaintsSummaryResponse | None,
+    figures: OperatorEnteredReferenceAmounts,
 ) -> ApplicationResponse:
     registered, progress = case.registered, case.progress
     documents, deadlines = list_filed_application_documents(case), list_case_deadlines(case, list_time_limits(case))
@@ -205,7 +209,7 @@ def build_application_response(
         reports=describe_reports_filed_in_case(case, language),
         checklist=build_checklist_response(collect_checklist_answers(case), language),
         remedies=remedies,
-        complaints=build_complaints_summary(case),
+        complaints=complaints,
         fee=build_fee_response(case),
         questions=describe_questions_asked_of_agencies(case, language),
         version=get_case_version(case),

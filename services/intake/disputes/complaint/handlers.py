@@ -18,6 +18,7 @@ from services.intake.disputes.complaint.subjects import choose_complaint_subject
 from services.intake.disputes.successor.handlers import cancel_decision, cancel_decision_if_complaint_succeeded
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
+from shared.case.delivery.guard import is_delivery_required
 from shared.case.disputes.complaints import list_complaints
 from shared.case.loading import load_case
 from shared.case.successors import find_decision_cancelled_event
@@ -58,7 +59,12 @@ async def file_complaint(
     case.require_time_not_in_future(received_at, work.now)
     rule = _get_complaint_law_in_force(case, received_at)
     grievance = choose_complaint_subject(
-        case, command.about, received_at, is_online=channel == "cabinet", reduction=command.reduction
+        case,
+        command.about,
+        received_at,
+        is_online=channel == "cabinet",
+        reduction=command.reduction,
+        from_delivery=await is_delivery_required(work, case),
     )
     if not (command.text or command.scans):
         raise refusals.EmptyComplaint
@@ -69,7 +75,9 @@ async def file_complaint(
         scans=await _require_uploaded_scans(work, case, command.scans),
         handed_in_through=channel,
         received_at=received_at,
-        **grievance._asdict(),
+        about=grievance.about,
+        contested=grievance.contested,
+        complain_by=grievance.complain_by,
     )
     complaint = uuid5(application, f"complaint-{ordinal}")
     deadlines = calculate_complaint_deadlines(received_at, rule, case.calendar)

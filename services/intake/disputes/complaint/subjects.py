@@ -22,9 +22,10 @@ Each complaint adds events, which make the case slower to load in every service.
 """
 
 
-def list_contestable_decisions_or_delay(case: Case, at: datetime) -> list[Grievance]:
+def list_contestable_decisions_or_delay(case: Case, at: datetime, *, from_delivery: bool = False) -> list[Grievance]:
     """Return the decisions, or else the delay, that the applicant can complain about at the time `at`."""
-    acts = [act for act in list_contestable_decisions(case) if act.contested and case.events[act.contested].at <= at]
+    decisions = list_contestable_decisions(case, from_delivery=from_delivery)
+    acts = [act for act in decisions if act.contested and case.events[act.contested].at <= at]
     return acts or ([Grievance("silence")] if _is_decision_on_application_overdue(case, at) else [])
 
 
@@ -41,7 +42,13 @@ def list_subjects_allowed_for_new_complaint(case: Case, at: datetime, *, is_onli
 
 
 def choose_complaint_subject(
-    case: Case, about: ComplaintSubject | None, at: datetime, *, is_online: bool, reduction: UUID | None = None
+    case: Case,
+    about: ComplaintSubject | None,
+    at: datetime,
+    *,
+    is_online: bool,
+    reduction: UUID | None = None,
+    from_delivery: bool = False,
 ) -> Grievance:
     """Return the decision or delay that a new complaint is about. `about` may be None if there is only one candidate.
 
@@ -51,7 +58,9 @@ def choose_complaint_subject(
     Clients that know of no reductions leave `about` out, so then a reduction is meant only if the other candidate is late.
     """
     matching = [
-        grievance for grievance in list_contestable_decisions_or_delay(case, at) if about in (None, grievance.about)
+        grievance
+        for grievance in list_contestable_decisions_or_delay(case, at, from_delivery=from_delivery)
+        if about in (None, grievance.about)
     ]
     reductions = [one for one in matching if one.about == "reduction" and reduction in (None, one.contested)]
     matching = [one for one in matching if one.about != "reduction"]

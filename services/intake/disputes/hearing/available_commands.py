@@ -27,7 +27,7 @@ def list_hearing_reply_commands(
     if hearing is None or not hearing.is_open:
         return
     path_params, announcement = {"application": case.application}, {"announcement": str(hearing.announcement.id)}
-    can_waive = now < hearing.earliest_refusal_time
+    can_waive = hearing.heard_from is None or now < hearing.heard_from
     if can_act_for_applicant(case, caller, now):
         scans = _build_scan_upload_field_schema(case, language, is_required=False)
         yield CandidateCommand("object", handlers.object_to_refusal, path_params, {"at": None}, schema=scans)

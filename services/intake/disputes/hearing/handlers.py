@@ -14,6 +14,8 @@ from services.intake.disputes.hearing import refusals
 from services.intake.disputes.hearing.commands import HearingReply, ObjectToRefusal, WaiveHearing
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
+from shared.case.delivery.guard import require_time_from_delivery_over
+from shared.case.delivery.requests import find_request_for_corrections
 from shared.case.disputes.hearing import MAX_OBJECTIONS_TO_REFUSAL, AnyHearing
 from shared.case.disputes.hearing_guard import (
     build_intended_refusal_event,
@@ -48,6 +50,7 @@ async def announce_refusal(
 ) -> str:
     case = await load_current_case(work, acting, application)
     step, _, _ = await authorize_procedure_step(work, acting.caller, case, "check", None)
+    await require_time_from_delivery_over(work, find_request_for_corrections(case), work.now)
     return await announce_refusal_in_step(work, case, step, command, issuer)
 
 

@@ -9,6 +9,7 @@ from services.intake.disputes.revocation import commands, documents, refusals
 from services.intake.disputes.successor.refusals import DecisionAlreadyCancelled
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
+from shared.case.delivery.guard import require_end_of_hearing
 from shared.case.disputes.complaints import list_complaints, list_complaints_that_suspend_debt
 from shared.case.disputes.hearing_guard import collect_answers, resolve_announcement_delivery_time
 from shared.case.disputes.hearing_periods import calculate_hearing_periods
@@ -89,8 +90,8 @@ async def revoke_grant(
     _require_revocable_grant(case, work.now)
     _require_no_disputed_debt(await load_case_with_predecessors(work, case))
     hearing = _require_open_hearing(case)
-    if work.now < hearing.earliest_refusal_time:
-        raise refusals.RevocationNotHeardYet(revoke_from=case.format_local_time(hearing.earliest_refusal_time))
+    if work.now < (end := await require_end_of_hearing(work, case, hearing)):
+        raise refusals.RevocationNotHeardYet(revoke_from=case.format_local_time(end))
     revoked = GrantRevoked(
         happened_at=work.now,
         announcement=hearing.announcement.id,

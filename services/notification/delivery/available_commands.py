@@ -1,0 +1,33 @@
+"""Offers an official the commands that record and correct the hand-over of a case's notices."""
+
+from collections.abc import Iterator
+from datetime import datetime
+from typing import get_args
+
+from services.notification.delivery.handlers import record_hand_over
+from services.notification.delivery.notices import does_notice_matter, list_notices
+from shared.case.case import Case
+from shared.contracts.delivery import HandOverWay
+from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
+from shared.web.available_commands.offer import CandidateCommand
+
+
+def list_hand_over_commands(case: Case, now: datetime, language: Language) -> Iterator[CandidateCommand]:
+    for notice in [] if case.registered.channel == "portal" else list_notices(case):
+        delivery = notice.delivery
+        if (delivery and not delivery.record) or not does_notice_matter(case, notice):
+            continue
+        ways = (way for way in get_args(HandOverWay) if delivery or way != "retracted")
+        yield CandidateCommand(
+            "correct-hand-over" if delivery else "hand-over",
+            record_hand_over,
+            {"application": case.application, "notice": notice.id},
+            {"is_correction": delivery is not None},
+            item=str(notice.id),
+            choices={"way": {way: get_display_name_for_code("notice-ways", way, language) for way in ways}},
+            required_fields=("on", "note") if delivery else ("on",),
+            present_values={"on": case.calendar.to_local_date(delivery.at if delivery else now).isoformat()},
+            example={"way": "in-person", "note": "–"},
+            summary_values={"notice": get_display_name_for_code("notices", notice.kind, language)},
+        )

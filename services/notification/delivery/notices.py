@@ -1,0 +1,123 @@
+"""Selects the messages whose delivery is recorded: those that start a time limit or ask the applicant to act."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, Literal
+from uuid import UUID
+
+from services.notification.cabinet.messages import build_messages_with_trigger_events
+from services.notification.cabinet.turns import list_applicant_turns
+from services.notification.deadline.benefit_end import calculate_reminder_period, find_end_of_standing_benefit
+from shared.case.case import Case
+from shared.case.delivery.record import Delivery, find_delivery
+from shared.case.disputes.complaint_period import is_notice_of_decision
+from shared.case.disputes.complaints import list_complaints
+from shared.case.disputes.grievances import list_contestable_decisions
+from shared.case.events import CaseEvent
+from shared.contracts.commission import GrantStopped
+from shared.contracts.conversation import MessagePosted
+from shared.contracts.recalculations import BenefitRecalculated
+
+NoticeKind = Literal[
+    "refusal-hearing",
+    "revocation-hearing",
+    "reduction-hearing",
+    "decision",
+    "stop",
+    "reduction",
+    "revocation",
+    "closure",
+    "complaint-answer",
+    "debt",
+    "documents",
+    "expert-question",
+    "invitation-to-sign",
+    "account",
+    "benefit-end",
+]
+KIND_BY_TEMPLATE: Mapping[str, NoticeKind] = {
+    "refusal-intended": "refusal-hearing",
+    "revocation-intended": "revocation-hearing",
+    "reduction-intended": "reduction-hearing",
+    "grant-stopped": "stop",
+    "right-stopped": "stop",
+    "grant-revoked": "revocation",
+    "case-closed": "closure",
+    "complaint-decided": "complaint-answer",
+    "debt-claimed": "debt",
+    "grant-owed": "debt",
+    "corrections-asked": "documents",
+    "papers-asked": "documents",
+    "document-asked-again": "documents",
+    "contract-drawn": "invitation-to-sign",
+    "payment-held": "account",
+    "payment-sent-back": "account",
+    "grant-payment-returned": "account",
+    "benefit-ends": "benefit-end",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Notice:
+    """`trigger` is the event with which the `message` appeared in the cabinet."""
+
+    id: UUID
+    kind: NoticeKind
+    trigger: CaseEvent
+    message: dict[str, Any]
+    delivery: Delivery | None
+
+
+def list_notices(case: Case) -> list[Notice]:
+    """Return the case's notices, oldest first."""
+    notices = []
+    for trigger, message in [] if case.is_erased else build_messages_with_trigger_events(case):
+        if kind := KIND_BY_TEMPLATE.get(message["template"]) or _find_kind_by_event(trigger, message):
+            notice = UUID(message["id"])
+            notices.append(Notice(notice, kind, trigger, message, find_delivery(case, notice, trigger.at)))
+    return notices
+
+
+def _find_kind_by_event(event: CaseEvent, message: dict[str, Any]) -> NoticeKind | None:
+    if message["event"] == BenefitRecalculated.name():
+        return "reduction" if "complaint_note" in message["params"] else None
+    if isinstance(event.body, MessagePosted) and event.body.with_expert:
+        return "expert-question"
+    return "decision" if is_notice_of_decision(event) else None
+
+
+def list_undelivered_notices(case: Case) -> list[Notice]:
+    """Return the notices that have reached nobody and still matter."""
+    notices = [] if case.registered.channel == "portal" else list_notices(case)
+    return [notice for notice in notices if notice.delivery is None and does_notice_matter(case, notice)]
+
+
+def does_notice_matter(case: Case, notice: Notice) -> bool:
+    """Return False once the request is answered or replaced, or the decision is undone or complained of."""
+    match notice.kind:
+        case "decision" | "stop" | "reduction" | "revocation":
+            contested = {complaint.registered.contested for complaint in list_complaints(case)}
+            return not _is_about_death(case, notice) and any(
+                notice.id in grievance.notices and grievance.contested not in contested
+                for grievance in list_contestable_decisions(case)
+            )
+        case "complaint-answer":
+            return any(one is notice.trigger.body for complaint in list_complaints(case) for one in complaint.decisions)
+        case "benefit-end":
+            return find_end_of_standing_benefit(case) is not None
+        case "closure" | "debt":
+            return True
+    return any(turn.notice == notice.id for turn in list_applicant_turns(case))
+
+
+def _is_about_death(case: Case, notice: Notice) -> bool:
+    body, gives = notice.trigger.body, case.procedure.gives
+    stops = gives.stops if gives else ()
+    return isinstance(body, GrantStopped) and any(stop.for_good and stop.code == body.ground for stop in stops)
+
+
+def find_lapse_time(case: Case, notice: Notice) -> datetime | None:
+    """A reminder that a benefit ends is of no use after its last day."""
+    end = find_end_of_standing_benefit(case) if notice.kind == "benefit-end" else None
+    return calculate_reminder_period(case, end)[1] if end else None

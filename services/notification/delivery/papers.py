@@ -1,0 +1,74 @@
+"""What a clerk prints for a notice: its signed document or, if it has none, a letter."""
+
+from typing import Any
+
+from services.notification.cabinet.documents import build_letter_values
+from services.notification.cabinet.next_step import describe_turn
+from services.notification.cabinet.titles import join_document_titles
+from services.notification.cabinet.turns import list_applicant_turns
+from services.notification.delivery.notices import Notice
+from shared.case.case import Case
+from shared.case.disputes.complaint_period import find_decision_event
+from shared.case.disputes.complaints import list_complaints
+from shared.case.money.recalculations import list_signed_recalculations
+from shared.contracts.conversation import MessagePosted
+from shared.contracts.intake import ApplicationRefused
+from shared.contracts.notification import ApplicantNotified
+from shared.documents.rendering import PdfDocument
+from shared.texts.languages import LANGUAGES
+from shared.texts.texts import load_display_names
+
+
+def find_paper_url(case: Case, notice: Notice) -> str:
+    """Return the API path of the PDF of a notice that still matters."""
+    event = notice.trigger
+    issuer, own = (f"/api/{service}/v1/applications/{case.subject}" for service in (event.source, "notification"))
+    intake, letter = f"/api/intake/v1/applications/{case.subject}", f"{own}/notices/{notice.id}/letter"
+    match notice.kind:
+        case "refusal-hearing":
+            return f"{issuer}/hearing/paper"
+        case "revocation-hearing" | "reduction-hearing":
+            return f"{intake}/revocation/announcement/paper"
+        case "revocation":
+            return f"{intake}/revocation/paper"
+        case "reduction":
+            urls = (
+                f"/api/commission/v1/determinations/{case.subject}/recalculations/{ordinal}/paper"
+                for ordinal, (signed, _) in enumerate(list_signed_recalculations(case), 1)
+                if signed is event.body
+            )
+            return next(urls, letter)
+        case "complaint-answer":
+            urls = (
+                f"{intake}/complaints/{complaint.id}/decisions/{ordinal}/paper"
+                for complaint in list_complaints(case)
+                for ordinal, decision in complaint.decisions_by_ordinal.items()
+                if decision is event.body
+            )
+            return next(urls, letter)
+        case "decision" if isinstance(event.body, ApplicantNotified):
+            decided = find_decision_event(case)
+            is_signed_at_check = decided and isinstance(decided.body, ApplicationRefused)
+            return f"{intake}/refusal/paper" if is_signed_at_check else f"{own}/notices/{notice.id}/paper"
+    return letter
+
+
+def build_letter(case: Case, notice: Notice, specimen: bool) -> PdfDocument:
+    """Build the letter with the notice's message and what the applicant is to do."""
+    message, texts = _spell_out_question(case, notice), load_display_names("notices")
+    if turn := next((turn for turn in list_applicant_turns(case) if turn.notice == notice.id), None):
+        late = {language: texts["counted-from-delivery"].render(language, {}) if turn.due else "" for language in LANGUAGES}
+        step = {language: f"{describe_turn(case, turn, language)} {late[language]}".strip() for language in LANGUAGES}
+        message = {**message, "params": {**message["params"], "next_step": step}}
+    values = build_letter_values(case, message, notice.trigger.at)
+    return PdfDocument("notice", case.edition, case.calendar.to_local_date(notice.trigger.at), values, specimen)
+
+
+def _spell_out_question(case: Case, notice: Notice) -> dict[str, Any]:
+    """The message about an official's or an expert's question only refers to the cabinet."""
+    posted, texts = notice.trigger.body, load_display_names("notices")
+    if not isinstance(posted, MessagePosted):
+        return notice.message
+    document = {"document": join_document_titles(case.procedure, [posted.document])} if posted.document else {}
+    says = {"title": texts[notice.kind].model_dump(), "text": texts["question"].model_dump()}
+    return {**notice.message, "says": says, "params": {**document, "text": posted.text.text}}

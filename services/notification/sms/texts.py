@@ -1,0 +1,6 @@
+def has_sms_text(template):
+    return True
+
+
+async def compose_sms_text(work, case, message):
+    return None

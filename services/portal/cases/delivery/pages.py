@@ -1,0 +1,117 @@
+"""The list "To hand over": the notices that reached nobody, their papers as one PDF, and one form for their delivery."""
+
+import asyncio
+from collections.abc import Iterable, Mapping, Sequence
+from uuid import UUID, uuid4
+
+from starlette.responses import Response
+
+from services.portal import session
+from services.portal.api_client import ApiError, none_if_unavailable
+from services.portal.api_types import NoticeDeliveryResponse, NoticeToHandOver, PageNoticeToHandOver
+from services.portal.outages import none_if_refused_or_down
+from services.portal.visit import FILE_RESPONSE_HEADERS, GET_AND_POST, PageRoute, PortalRequestContext
+from shared.documents.packets import join_pdfs
+
+NOTICES_PER_PAGE = 30
+LIST_PATH = "/hand-overs"
+
+
+async def hand_over_page(visit: PortalRequestContext) -> Response:
+    if visit.request.method == "POST":
+        return await _record_hand_overs(visit, await visit.read_form())
+    page = await _fetch_page(visit)
+    return _render_form(visit, page["items"], {}, {}, next=page["next"])
+
+
+async def _record_hand_overs(visit: PortalRequestContext, typed: Mapping[str, str]) -> Response:
+    """Each row is a command of its own. The form comes back without the rows that were saved."""
+    if visit.api.token is None:
+        return await session.render_login(visit, 401, to=LIST_PATH, kept={name: [text] for name, text in typed.items()})
+    rows: list[NoticeToHandOver] = visit.signer.verify(visit.account_id, typed.get("notices", ""))
+    chosen = [row for row in rows if typed.get(f"way-{row['id']}") or typed.get(f"note-{row['id']}", "").strip()]
+    errors: dict[str, str] = {}
+    for position, row in enumerate(chosen):
+        try:
+            await _record_hand_over(visit, row, typed)
+        except ApiError as error:
+            failed = chosen[position:] if error.would_repeat else [row]
+            errors |= {one["id"]: _describe_failure(visit, error) for one in failed}
+            if error.would_repeat:
+                break
+    if chosen and not errors:
+        return visit.redirect_with_message(visit.translate("hand-over-saved").format(len(chosen)), LIST_PATH)
+    left = [row for row in rows if row not in chosen or row["id"] in errors]
+    return _render_form(visit, left, typed, errors, saved=len(chosen) - len(errors))
+
+
+async def _record_hand_over(visit: PortalRequestContext, row: NoticeToHandOver, typed: Mapping[str, str]) -> None:
+    """The command changes nothing if it is repeated, so the form needs no key of its own."""
+    body = {name: typed.get(f"{name}-{row['id']}", "").strip() or None for name in ("way", "on", "note")}
+    if not (body["way"] and body["on"]):
+        raise ApiError(422, {"title": visit.translate("hand-over-incomplete")})
+    path = f"/api/notification/v1/applications/{row['application']}/notices/{row['id']}/hand-over"
+    await visit.api.send_command("POST", path, str(uuid4()), json=body)
+
+
+def _describe_failure(visit: PortalRequestContext, error: ApiError) -> str:
+    problem = visit.describe_error(error)
+    of_fields = [text for field in error.field_errors for text in (field["what"], field["how"])]
+    texts: Sequence[str | None] = of_fields or [problem["title"], problem.get("detail"), problem.get("fix")]
+    return " ".join(f"{text.rstrip('.')}." for text in texts if text)
+
+
+def _render_form(
+    visit: PortalRequestContext,
+    rows: list[NoticeToHandOver],
+    typed: Mapping[str, str],
+    errors: Mapping[str, str],
+    **values: object,
+) -> Response:
+    sealed = visit.signer.sign(visit.account_id, rows)
+    return visit.render_page(
+        "cases/delivery/list.html", 422 if typed else 200, rows=rows, sealed=sealed, typed=typed, errors=errors, **values
+    )
+
+
+async def _fetch_page(visit: PortalRequestContext) -> PageNoticeToHandOver:
+    cursor = visit.request.query_params.get("from")
+    return await visit.api.read("/api/notification/v1/hand-overs", cursor=cursor, limit=NOTICES_PER_PAGE, after=visit.after)
+
+
+async def download_papers_of_page(visit: PortalRequestContext) -> Response:
+    """Each service serves only its own documents, so they are joined here."""
+    files = [(await visit.api.send_request("GET", row["paper"])).content for row in (await _fetch_page(visit))["items"]]
+    if not files:
+        return visit.redirect(LIST_PATH)
+    return Response(await asyncio.to_thread(join_pdfs, files), 200, FILE_RESPONSE_HEADERS, "application/pdf")
+
+
+async def download_paper_of_notice(visit: PortalRequestContext) -> Response:
+    application, notice = (visit.request.path_params[name] for name in ("application", "notice"))
+    deliveries = await fetch_deliveries(visit, application, None)
+    url = next((one["paper"] for one in deliveries if one["id"] == str(notice)), None)
+    return await visit.proxy_file_download(url) if url else visit.redirect(f"/cases/{application}", part="papers")
+
+
+async def count_notices_to_hand_over(visit: PortalRequestContext) -> int:
+    if not visit.handles_cases:
+        return 0
+    found = await none_if_refused_or_down(visit.api.read("/api/notification/v1/hand-overs/count", after=visit.after))
+    return found["count"] if found else 0
+
+
+async def fetch_deliveries(
+    visit: PortalRequestContext, application: UUID, after: str | None
+) -> list[NoticeDeliveryResponse]:
+    if not (visit.handles_cases or "auditor" in visit.roles):
+        return []
+    read = visit.api.read("/api/notification/v1/applications/{application}/deliveries", application=application, after=after)
+    return await none_if_unavailable(read) or []
+
+
+ROUTES: tuple[PageRoute, ...] = (
+    (LIST_PATH, hand_over_page, GET_AND_POST),
+    (f"{LIST_PATH}/papers", download_papers_of_page, ()),
+    ("/cases/{application:uuid}/notices/{notice:uuid}", download_paper_of_notice, ()),
+)

@@ -1,0 +1,65 @@
+commands:
+  hand-over:
+    section: delivery
+    title: {kk: "Тапсыруды жазу", ru: "Записать вручение", en: "Record the hand-over"}
+    effect:
+      kk: Өтініш берушінің мерзімі осы күннен есептеледі. Ол алудан бас тартса немесе табылмаса да солай.
+      ru: Срок заявителя пойдёт с этого дня, даже если он отказался от получения или не найден.
+      en: The applicant's time runs from this day, even if they refused the notice or were not found.
+    done: {kk: "Тапсыру туралы жазба сақталды", ru: "Запись о вручении сохранена", en: "The record is saved"}
+    fields: &hand-over
+      notice: {title: {kk: "Хабарлама", ru: "Уведомление", en: "Notice"}}
+      way: {title: {kk: "Қалай тапсырылды", ru: "Как вручено", en: "How it was delivered"}}
+      "on":
+        title: {kk: "Күні", ru: "День", en: "Day"}
+        hint: {kk: "Хат үшін – алған күні", ru: "Для письма – день получения", en: "For a letter, the day of its receipt"}
+      note:
+        title: {kk: "Ескертпе", ru: "Примечание", en: "Note"}
+        hint:
+          kk: Адам бас тартса немесе табылмаса, не болғанын жазыңыз
+          ru: Если человек отказался или не найден, напишите, что произошло
+          en: If the person refused or was not found, say what happened
+  correct-hand-over:
+    section: delivery
+    title: {kk: "Тапсыру туралы жазбаны өзгерту", ru: "Изменить запись о вручении", en: "Change the record of the hand-over"}
+    effect:
+      kk: Өтініш берушінің мерзімі жаңа жазба бойынша есептеледі. Бұрынғы жазба іс тарихында қалады.
+      ru: Срок заявителя будет считаться по новой записи. Прежняя останется в истории дела.
+      en: The applicant's time is counted by the new record. The earlier one stays in the case's history.
+    done: {kk: "Тапсыру туралы жазба өзгертілді", ru: "Запись о вручении изменена", en: "The record is changed"}
+    fields:
+      <<: *hand-over
+      note: {title: {kk: "Неліктен өзгертіледі", ru: "Почему запись меняют", en: "Why it is changed"}}
+
+problems:
+  notice-not-delivered-yet:
+    title: {kk: Хабарлама өтініш берушіге әлі жеткен жоқ, ru: Уведомление ещё не дошло до заявителя, en: The notice has not reached the applicant}
+    detail:
+      kk: "Өтініш берушінің мерзімі тапсырылған күннен басталады: {numbers}."
+      ru: "Срок заявителя пойдёт только со дня вручения: {numbers}."
+      en: "The applicant's time runs only from its delivery: {numbers}."
+    fix:
+      kk: Кеңсе оны тапсырып, «Тапсыру керек» тізімінде белгілейді немесе неге тапсыра алмағанын жазады.
+      ru: Канцелярия вручает его и отмечает это в списке «Вручить» либо записывает, почему вручить не удалось.
+      en: A clerk delivers it and records that in the list "To hand over", or records why it was impossible.
+  time-runs-from-delivery:
+    title: {kk: Өтініш берушінің мерзімі әлі өткен жоқ, ru: Срок заявителя ещё не истёк, en: The applicant still has time}
+    detail:
+      kk: "Хабарлама кеш жетті, сондықтан мерзімнің соңы: {until}."
+      ru: "Уведомление дошло позже, поэтому срок истекает {until}."
+      en: "The notice arrived late, so the time ends on {until}."
+    fix: {kk: Осы уақытты күтіңіз., ru: Дождитесь этого времени., en: Wait until then.}
+  hand-over-day-impossible:
+    title: {kk: Хабарламаны бұл күні тапсыру мүмкін емес, ru: В этот день уведомление не могли вручить, en: The notice cannot have been delivered on that day}
+    detail: {kk: "Мүмкін күндер: {first} – {last}.", ru: "Возможные дни: с {first} по {last}.", en: "The possible days are {first} to {last}."}
+    fix: {kk: Күнді тексеріңіз. Хатты адам алғаннан кейін жазыңыз., ru: "Проверьте день. Письмо записывают, когда оно получено.", en: Check the day. Record a letter once it has been received.}
+  hand-over-needs-note:
+    title: {kk: Ескертпе керек, ru: Нужно примечание, en: A note is needed}
+    fix:
+      kk: Неге тапсыра алмағаныңызды немесе жазбаны неге өзгертетініңізді жазыңыз.
+      ru: Напишите, почему вручить не удалось или почему запись меняют.
+      en: Say why it could not be delivered, or why the record is changed.
+  hand-over-already-recorded:
+    title: {kk: Бұл хабарламаның тапсырылуы жазылып қойған, ru: Вручение этого уведомления уже записано, en: This notice's hand-over is already recorded}
+    detail: {kk: "Жазылған күн: {day}.", ru: "Записанный день: {day}.", en: "The recorded day is {day}."}
+    fix: {kk: Жазбаны іс бетінде өзгертуге болады., ru: Изменить запись можно на странице дела., en: You can change the record on the case's page.}

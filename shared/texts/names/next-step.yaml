@@ -1,0 +1,42 @@
+# Whose turn it is in a case. Each of the applicant's actions has a text on how to do it.
+lead: {kk: "Келесі қадам: {title}.", ru: "Следующий шаг: {title}.", en: "Next step: {title}."}
+due: {kk: "Соңғы мерзімі: {day}, {time}.", ru: "Последний срок: {day}, {time}.", en: "The deadline is {day}, {time}."}
+contract-sum:
+  kk: "Шарт сомасы: {sum} теңге. Банк шотыңыздың деректемелері (ЖСК, БСК) керек болады."
+  ru: "Сумма договора: {sum} тенге. Понадобятся реквизиты вашего банковского счёта (ИИК, БИК)."
+  en: "The contract is for {sum} tenge. You will need the details of your bank account (IBAN, BIC)."
+object: {kk: "Келіспесеңіз, қарсылық білдіріңіз", ru: "Возразите, если не согласны", en: Object if you disagree}
+object-how: &cabinet-or-counter
+  kk: Мұны жеке кабинетте немесе құжат қабылдайтын кеңседе жасауға болады.
+  ru: Это можно сделать в личном кабинете или в канцелярии, где принимают документы.
+  en: You can do this in your personal cabinet or at the office's counter.
+correct-documents: {kk: Құжаттарды түзетіңіз, ru: Исправьте документы, en: Correct the documents}
+correct-documents-how: *cabinet-or-counter
+bring-documents: {kk: Құжаттарды тапсырыңыз, ru: Представьте документы, en: Hand in the documents}
+bring-documents-how: *cabinet-or-counter
+replace-document: {kk: Құжатты қайта жіберіңіз, ru: Пришлите документ ещё раз, en: Send a document again}
+replace-document-how: *cabinet-or-counter
+answer-expert: {kk: Сарапшының сұрағына жауап беріңіз, ru: Ответьте на вопрос эксперта, en: Answer the expert's question}
+answer-expert-how:
+  kk: Жауап жеке кабинетте жазылады. Кабинетіңіз болмаса, кеңсе кіру кодын береді.
+  ru: Ответ пишут в личном кабинете. Если его нет, канцелярия выдаст код для входа.
+  en: Answer in your personal cabinet. If you have none, the counter gives you a code to log in.
+sign-contract: {kk: Шартқа қол қойыңыз, ru: Подпишите договор, en: Sign the contract}
+sign-contract-how:
+  kk: Оған жеке кабинетте, ал өтініш қағазда берілсе, мекеменің кеңсесінде де қол қоюға болады.
+  ru: Его подписывают в личном кабинете, а если заявление подано на бумаге, то и в канцелярии учреждения.
+  en: You can sign it in your personal cabinet or, if you applied on paper, at the office's chancellery.
+give-account: {kk: Ақшаны қайда жіберу керегін хабарлаңыз, ru: "Сообщите, куда отправить деньги", en: Tell us where to send the money}
+give-account-how:
+  kk: Мекемеге келіп, шотыңызды хабарлаңыз немесе растаңыз.
+  ru: Обратитесь в учреждение, чтобы указать или подтвердить счёт.
+  en: Contact the office to give or confirm your account.
+decide: {kk: Шешім күтілуде, ru: Ожидается решение, en: A decision is awaited}
+answer: {kk: Жауап күтілуде, ru: Ожидается ответ, en: An answer is awaited}
+countersign: {kk: Басқа тараптардың қолы күтілуде, ru: Ожидаются подписи других сторон, en: The other parties' signatures are awaited}
+answer-complaint: {kk: Шағымға жауап күтілуде, ru: Ожидается ответ на жалобу, en: The answer to the complaint is awaited}
+pay: {kk: Төлем күтілуде, ru: Ожидается выплата, en: A payment is awaited}
+give-goods: {kk: Заттай көмек күтілуде, ru: Ожидается выдача помощи, en: The goods are awaited}
+paid: {kk: Төленді, ru: Выплачено, en: Paid}
+sent: {kk: Ақша төлеуге жіберілді, ru: Деньги направлены на выплату, en: The money was sent for payment}
+goods-given: {kk: Көмек берілді, ru: Помощь выдана, en: The goods were handed over}

@@ -1,0 +1,21 @@
+# The kinds of notice whose delivery is recorded, and the sentences of a letter that a clerk hands over.
+refusal-hearing: {kk: Бас тарту туралы алдын ала шешім, ru: Предварительное решение об отказе, en: Announcement of a refusal}
+revocation-hearing: {kk: Күшін жою туралы алдын ала шешім, ru: Предварительное решение об отмене, en: Announcement of a revocation}
+reduction-hearing: {kk: Азайту туралы алдын ала шешім, ru: Предварительное решение об уменьшении, en: Announcement of a reduction}
+decision: {kk: Өтініш бойынша шешім, ru: Решение по заявлению, en: Decision on the application}
+stop: {kk: Көмекті тоқтату, ru: Прекращение помощи, en: Stop of the benefit}
+reduction: {kk: Көмекті азайту, ru: Уменьшение помощи, en: Reduction of the benefit}
+revocation: {kk: Шешімнің күшін жою, ru: Отмена решения, en: Revocation of the grant}
+closure: {kk: Істі шартсыз жабу, ru: Закрытие дела без договора, en: Closure without a contract}
+complaint-answer: {kk: Шағымға жауап, ru: Ответ на жалобу, en: Answer to a complaint}
+debt: {kk: Ақшаны қайтару талабы, ru: Требование вернуть деньги, en: Claim for repayment}
+documents: {kk: Құжаттарды сұрату, ru: Запрос документов, en: Request for documents}
+expert-question: {kk: Сарапшының сұрағы, ru: Вопрос эксперта, en: Expert's question}
+invitation-to-sign: {kk: Шартқа қол қоюға шақыру, ru: Приглашение подписать договор, en: Invitation to sign the contract}
+account: {kk: Шотты сұрату, ru: Запрос счёта, en: Request for an account}
+benefit-end: {kk: Көмектің аяқталуы туралы ескерту, ru: Напоминание об окончании помощи, en: Reminder that the benefit ends}
+question: {kk: "Құжат: {document}. Хабар мәтіні: «{text}»", ru: "Документ: {document}. Текст сообщения: «{text}»", en: "Document: {document}. The message reads: “{text}”"}
+counted-from-delivery:
+  kk: Бұл хатты кейінірек алсаңыз, мерзім алған күннен есептеледі.
+  ru: Если это письмо вручено позже, срок считают со дня получения.
+  en: If you receive this letter later, the time is counted from that day.
