@@ -160,6 +160,15 @@ class OpenComplaintResponse(TypedDict):
 
 
 @final
+class NextStepResponse(TypedDict):
+    turn: Literal["applicant", "office", "nobody"]
+    action: Literal["object", "correct-documents", "bring-documents", "sign-contract", "replace-document", "answer-expert", "give-account"] | Literal["decide", "answer", "countersign", "answer-complaint", "pay", "give-goods"] | Literal["paid", "sent", "goods-given"]
+    title: str
+    how: str | None
+    due: str | None
+
+
+@final
 class MyApplicationListItem(TypedDict):
     id: str
     version: int
@@ -175,6 +184,7 @@ class MyApplicationListItem(TypedDict):
     overdue: bool
     succession: SuccessionResponse | None
     open_complaint: OpenComplaintResponse | None
+    next_step: NextStepResponse | None
     object_until: str | None
 
 
@@ -263,6 +273,8 @@ class HearingResponse(TypedDict):
     delivered_at: str | None
     object_until: str
     refuse_from: str
+    heard_from: str | None
+    delivered_by: Literal["cabinet", "email", "sms", "paper", "reply", "in-person", "post", "telephone", "refused", "not-found"] | None
     waived_at: str | None
     waiver_scans: list[str]
     objections: list[ObjectionResponse]
@@ -600,6 +612,7 @@ class ApplicationStateResponse(TypedDict):
     corrections_asked: RequestedCorrectionsResponse | None
     hearing: HearingResponse | None
     open_complaint: OpenComplaintResponse | None
+    next_step: NextStepResponse | None
     pauses: list[TimeLimitPauseResponse]
     deadlines: list[CaseDeadline]
     decision_due: str | None
@@ -1832,6 +1845,8 @@ class ItemObjectionResponse(TypedDict):
 class ItemHearingResponse(TypedDict):
     object_until: str
     refuse_from: str
+    heard_from: str | None
+    delivered_by: Literal["cabinet", "email", "sms", "paper", "reply", "in-person", "post", "telephone", "refused", "not-found"] | None
     waived: bool
     objections: list[ItemObjectionResponse]
 
@@ -1840,7 +1855,7 @@ class ItemHearingResponse(TypedDict):
 class RefusedItemResponse(TypedDict):
     application: str
     ground: str | None
-    waits_for: Literal["ground", "announcement", "period", "answer"] | None
+    waits_for: Literal["ground", "announcement", "delivery", "period", "answer"] | None
     hearing: ItemHearingResponse | None
 
 
@@ -2922,7 +2937,7 @@ class ProviderPolicyResponse(TypedDict):
     provider: str
     provider_title: str
     is_provider_active: bool
-    name: Literal["four-eyes", "separate-duties", "strong-login", "complete-contracts", "hearing", "budget-by-payment-year"]
+    name: Literal["four-eyes", "separate-duties", "strong-login", "complete-contracts", "hearing", "delivery", "budget-by-payment-year"]
     title: str
     effect: str
     is_recommended: bool
@@ -4034,6 +4049,7 @@ class RefusalScheduleResponse(TypedDict):
     refusal_due: str | None
     object_until: str | None
     refuse_from: str | None
+    heard_from: str | None
     objections: int
     waived: bool
 
@@ -4061,6 +4077,7 @@ class ApplicationStateForOfficialResponse(TypedDict):
     corrections_asked: RequestedCorrectionsResponse | None
     hearing: HearingResponse | None
     open_complaint: OpenComplaintResponse | None
+    next_step: NextStepResponse | None
     pauses: list[TimeLimitPauseResponse]
     deadlines: list[CaseDeadline]
     decision_due: str | None
@@ -4093,6 +4110,22 @@ class ApplicationStateForOfficialResponse(TypedDict):
     withheld: bool
     refusal_schedule: RefusalScheduleResponse | None
     active_services: list[str]
+
+
+@final
+class NoticeDeliveryResponse(TypedDict):
+    id: str
+    kind: Literal["refusal-hearing", "revocation-hearing", "reduction-hearing", "decision", "stop", "reduction", "revocation", "closure", "complaint-answer", "debt", "documents", "expert-question", "invitation-to-sign", "account", "benefit-end"]
+    title: str
+    sent_at: str
+    outcomes: dict[str, Literal["accepted", "delivered", "no-address", "failed"]]
+    state: Literal["delivered", "excused", "sending", "to-hand-over", "not-recorded"]
+    paper: str | None
+    way: Literal["cabinet", "email", "sms", "paper", "reply", "in-person", "post", "telephone", "refused", "not-found"] | None
+    delivered_at: str | None
+    recorded_by: str | None
+    note: str | None
+    sms_text: str | None
 
 
 @final
@@ -4157,6 +4190,32 @@ class WebOperationsFactShown(TypedDict):
     data: OpenJson
     meta: OpenJson
     withheld: bool
+
+
+@final
+class NoticeToHandOver(TypedDict):
+    id: str
+    kind: Literal["refusal-hearing", "revocation-hearing", "reduction-hearing", "decision", "stop", "reduction", "revocation", "closure", "complaint-answer", "debt", "documents", "expert-question", "invitation-to-sign", "account", "benefit-end"]
+    title: str
+    sent_at: str
+    outcomes: dict[str, Literal["accepted", "delivered", "no-address", "failed"]]
+    paper: str
+    application: str
+    number: str
+    applicant: str | None
+    phone: str | None
+    address: str | None
+
+
+@final
+class PageNoticeToHandOver(TypedDict):
+    items: list[NoticeToHandOver]
+    next: str | None
+
+
+@final
+class HandOverCount(TypedDict):
+    count: int
 
 
 @final
@@ -5305,6 +5364,8 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/notification/v1/applications/{application}/channels"], /, *, application: PathValue) -> NoticeChannelsResponse: ...
         @overload
+        async def read(self, route: Literal["/api/notification/v1/applications/{application}/deliveries"], /, *, application: PathValue, after: QueryValue = None) -> list[NoticeDeliveryResponse]: ...
+        @overload
         async def read(self, route: Literal["/api/notification/v1/calendars/{name}/preview"], /, *, name: PathValue, days_off: QueryValue = None, working_days: QueryValue = None) -> CalendarPreview: ...
         @overload
         async def read(self, route: Literal["/api/notification/v1/expiring-benefits"], /, *, since: QueryValue, until: QueryValue) -> list[ExpiringBenefitCounts]: ...
@@ -5312,6 +5373,10 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/notification/v1/expiring-benefits/{provider}"], /, *, provider: PathValue, since: QueryValue, until: QueryValue, cursor: QueryValue = None, limit: QueryValue = None) -> PageExpiringBenefit: ...
         @overload
         async def read(self, route: Literal["/api/notification/v1/facts/{subject}"], /, *, subject: PathValue) -> list[WebOperationsFactShown]: ...
+        @overload
+        async def read(self, route: Literal["/api/notification/v1/hand-overs"], /, *, cursor: QueryValue = None, limit: QueryValue = None, after: QueryValue = None) -> PageNoticeToHandOver: ...
+        @overload
+        async def read(self, route: Literal["/api/notification/v1/hand-overs/count"], /, *, after: QueryValue = None) -> HandOverCount: ...
         @overload
         async def read(self, route: Literal["/api/notification/v1/letters"], /, *, limit: QueryValue = None, cursor: QueryValue = None, after: QueryValue = None) -> PageCommissionMemberLetterResponse: ...
         @overload
@@ -5474,4 +5539,3 @@ class TypedRoutes:
         @overload
         async def post(self, route: Literal["/api/{service}/v1/papers/codes/searches"], /, *, service: PathValue, **request: Unpack[RequestParts]) -> PaperShown: ...
         async def post(self, route: str, /, **values: Any) -> Any: ...
-NoticeDeliveryResponse = NoticeToHandOver = PageNoticeToHandOver = dict

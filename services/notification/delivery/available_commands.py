@@ -1,6 +1,7 @@
 """Offers an official the commands that record and correct the hand-over of a case's notices."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import datetime
 from typing import get_args
 
@@ -18,16 +19,19 @@ def list_hand_over_commands(case: Case, now: datetime, language: Language) -> It
         delivery = notice.delivery
         if (delivery and not delivery.record) or not does_notice_matter(case, notice):
             continue
+        path, day = {"application": case.application, "notice": notice.id}, delivery.at if delivery else now
+        offer = (
+            CandidateCommand("correct-hand-over", record_hand_over, path, required_fields=("on", "note"))
+            if delivery
+            else CandidateCommand("record-hand-over", record_hand_over, path, required_fields=("on",))
+        )
         ways = (way for way in get_args(HandOverWay) if delivery or way != "retracted")
-        yield CandidateCommand(
-            "correct-hand-over" if delivery else "hand-over",
-            record_hand_over,
-            {"application": case.application, "notice": notice.id},
-            {"is_correction": delivery is not None},
+        yield replace(
+            offer,
+            preset_fields={"is_correction": delivery is not None},
             item=str(notice.id),
             choices={"way": {way: get_display_name_for_code("notice-ways", way, language) for way in ways}},
-            required_fields=("on", "note") if delivery else ("on",),
-            present_values={"on": case.calendar.to_local_date(delivery.at if delivery else now).isoformat()},
-            example={"way": "in-person", "note": "–"},
+            present_values={"on": case.calendar.to_local_date(day).isoformat()},
+            example={"way": "in-person", "on": None, "note": "Example"},
             summary_values={"notice": get_display_name_for_code("notices", notice.kind, language)},
         )

@@ -6,7 +6,6 @@ from datetime import datetime
 from shared.case.case import Case
 from shared.case.delivery.record import find_delivery
 from shared.case.delivery.requests import ApplicantRequest
-from shared.case.disputes.hearing import AnyHearing
 from shared.case.policies import Policy, load_policies
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused
@@ -34,19 +33,6 @@ async def is_delivery_required(work: UnitOfWork, case: Case) -> bool:
     if case.registered.channel == "portal":
         return False
     return IS_DELIVERY_REQUESTED.get() or (await load_policies(work)).is_on(Policy.DELIVERY, case.registered.provider)
-
-
-async def find_end_of_hearing(work: UnitOfWork, case: Case, hearing: AnyHearing) -> datetime | None:
-    """Return from when the announced decision may be made, or None if the announcement must first be delivered."""
-    differs = hearing.is_open and hearing.heard_from != hearing.earliest_refusal_time
-    return hearing.heard_from if differs and await is_delivery_required(work, case) else hearing.earliest_refusal_time
-
-
-async def require_end_of_hearing(work: UnitOfWork, case: Case, hearing: AnyHearing) -> datetime:
-    """Return from when the announced decision may be made. Raises NoticeNotDeliveredYet."""
-    if (end := await find_end_of_hearing(work, case, hearing)) is None:
-        raise NoticeNotDeliveredYet(numbers=case.registered.number)
-    return end
 
 
 async def find_end_of_time_to_reply(work: UnitOfWork, request: ApplicantRequest) -> datetime | None:

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from uuid import UUID
 
 from shared.case.case import Case
-from shared.case.delivery.guard import require_end_of_hearing
+from shared.case.delivery.guard import NoticeNotDeliveredYet, is_delivery_required
 from shared.case.disputes import hearing_refusals as refusals
 from shared.case.disputes.hearing import AnyHearing, Hearing, Objection, find_latest_hearing
 from shared.case.disputes.hearing_periods import calculate_hearing_periods, find_applicable_hearing_rule
@@ -163,6 +163,19 @@ async def require_no_open_hearing_on_decision(work: UnitOfWork, case: Case, step
     is_made_final = decision in case.procedure.preceding_steps[step] and case.progress.get_step_completion(decision)
     if is_made_final and await load_policies_and_check_if_hearing_required(work, case, work.now):
         raise refusals.CorrectionBeingHeard
+
+
+async def find_end_of_hearing(work: UnitOfWork, case: Case, hearing: AnyHearing) -> datetime | None:
+    """Return from when the announced decision may be made, or None if the announcement must first be delivered."""
+    differs = hearing.is_open and hearing.heard_from != hearing.earliest_refusal_time
+    return hearing.heard_from if differs and await is_delivery_required(work, case) else hearing.earliest_refusal_time
+
+
+async def require_end_of_hearing(work: UnitOfWork, case: Case, hearing: AnyHearing) -> datetime:
+    """Return from when the announced decision may be made. Raises NoticeNotDeliveredYet."""
+    if (end := await find_end_of_hearing(work, case, hearing)) is None:
+        raise NoticeNotDeliveredYet(numbers=case.registered.number)
+    return end
 
 
 def find_hearing_of_refusal(case: Case, step: str) -> Hearing | None:

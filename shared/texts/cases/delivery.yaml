@@ -1,5 +1,5 @@
 commands:
-  hand-over:
+  record-hand-over:
     section: delivery
     title: {kk: "Тапсыруды жазу", ru: "Записать вручение", en: "Record the hand-over"}
     effect:

@@ -14,8 +14,7 @@ from services.commission.decisions.recalculation.facts import (
     find_edits,
 )
 from shared.case.case import Case
-from shared.case.delivery.guard import require_end_of_hearing
-from shared.case.disputes.hearing_guard import collect_answers
+from shared.case.disputes.hearing_guard import collect_answers, require_end_of_hearing
 from shared.case.disputes.hearing_periods import calculate_hearing_periods
 from shared.case.disputes.reduction import ReductionHearing, find_open_reduction_hearing
 from shared.case.disputes.revocation import find_open_revocation_hearing

@@ -21,9 +21,13 @@ from services.commission.sitting.model.refusals import (
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.award import is_sitting_protocol_final
 from shared.case.case import Case
-from shared.case.delivery.guard import NoticeNotDeliveredYet, find_end_of_hearing
+from shared.case.delivery.guard import NoticeNotDeliveredYet
 from shared.case.disputes.hearing import Hearing, find_latest_hearing
-from shared.case.disputes.hearing_guard import build_intended_refusal_event, load_policies_and_check_if_hearing_required
+from shared.case.disputes.hearing_guard import (
+    build_intended_refusal_event,
+    find_end_of_hearing,
+    load_policies_and_check_if_hearing_required,
+)
 from shared.case.eligibility import calculate_for_refusal
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.hearing import ObjectionAnswer

@@ -9,9 +9,12 @@ from services.intake.disputes.revocation import commands, documents, refusals
 from services.intake.disputes.successor.refusals import DecisionAlreadyCancelled
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
-from shared.case.delivery.guard import require_end_of_hearing
 from shared.case.disputes.complaints import list_complaints, list_complaints_that_suspend_debt
-from shared.case.disputes.hearing_guard import collect_answers, resolve_announcement_delivery_time
+from shared.case.disputes.hearing_guard import (
+    collect_answers,
+    require_end_of_hearing,
+    resolve_announcement_delivery_time,
+)
 from shared.case.disputes.hearing_periods import calculate_hearing_periods
 from shared.case.disputes.reduction import find_open_hearing_on_grant
 from shared.case.disputes.revocation import (
