@@ -55,6 +55,7 @@ nav:
       - handbook/new-year.md
       - handbook/disputes.md
       - handbook/deadlines.md
+      - handbook/notices.md
       - handbook/offices.md
       - handbook/region.md
       - handbook/evaluation.md

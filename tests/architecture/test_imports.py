@@ -70,6 +70,7 @@ def test_frontend_imports_only_text_date_digest_and_drawing_helpers_from_shared(
         "shared.texts",
         "shared.calendar.reason",
         *(f"shared.diagrams.{name}" for name in ("model", "marks", "svg", "legend", "outline")),  # They only draw.
+        "shared.documents.packets",  # It only joins the PDFs that the API has served.
         "shared.identity.digests",
         "shared.identity.server_token",
         "shared.identity.source_address",

@@ -67,6 +67,7 @@ SAMPLE_PAGES = (
     SamplePage("check-paper", "", "/papers"),
     SamplePage("paper", "", "/papers/{code}"),
     SamplePage("work", "executor", "/"),
+    SamplePage("hand-overs", "clerk", "/hand-overs"),
     SamplePage("work-of-head", "head", "/work"),
     SamplePage("overview", "head", "/overview?from=2015-01-01&to=2019-12-31"),
     SamplePage("overview-delays", "head", "/overview?part=delays"),

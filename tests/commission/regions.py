@@ -33,10 +33,10 @@ class Region:
     code: str
     edition: str
 
-    async def admit(self, amount: str) -> UUID:
+    async def admit(self, amount: str, channel: str = "portal") -> UUID:
         application = uuid4()
         await self.office.vault.create_key(application)
-        registered = build_registration(application, "portal")
+        registered = build_registration(application, channel)
         project = registered.project.model_copy(update={"amount": amount})
         changes = {"provider": self.code, "edition": self.edition, "project": project}
         await self.office.deliver_event("intake", str(application), registered.model_copy(update=changes))

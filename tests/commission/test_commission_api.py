@@ -10,10 +10,12 @@ import pytest
 
 from services.commission.main import app
 from services.commission.reactions import when_case_changes_then_answer_withdrawal_request
+from shared.case.delivery.requests import find_invitation_to_sign
 from shared.case.loading import load_case
 from shared.contracts.case import WithdrawalDeclined
 from shared.contracts.commission import ContractPartySigned
-from shared.contracts.intake import WithdrawalRequested
+from shared.contracts.delivery import NoticeHandedOver
+from shared.contracts.intake import PolicySet, WithdrawalRequested
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.checks.signed_documents import find_documents_with_missing_file
@@ -666,6 +668,21 @@ class TestContract:
         digest = await office.get_contract_digest(application)
         path = f"/contracts/{application}/signatures"
         assert await office.post_refused(HEAD, path, party="provider", digest=digest) == "contract-over"
+
+    async def test_time_to_sign_runs_from_the_invitations_delivery(self, office: CommissionDriver) -> None:
+        application = await office.create_granted_application("paper")
+        case, path = await office.load_case(application), f"/contracts/{application}/closure"
+        now = office.clock.at = STARTS_AT.replace(day=23)
+        policy = PolicySet(happened_at=now, provider=case.registered.provider, policy="delivery", on=True)
+        await office.deliver_event("intake", "policies", policy)
+        assert await office.post_refused(HEAD, path, reason="unsigned") == "notice-not-delivered-yet"
+        notice = find_invitation_to_sign(case).notice
+        record = NoticeHandedOver(happened_at=now, message=notice, way="post", told_at=now.replace(day=9))
+        await office.deliver_event("notification", str(application), record)
+        office.clock.at = now.replace(day=25, hour=12, minute=30)  # 10 to 13, 18 to 20 and 23 to 25 December
+        assert await office.post_refused(HEAD, path, reason="unsigned") == "time-runs-from-delivery"
+        office.clock.at += timedelta(seconds=1)
+        await office.post_ok(HEAD, path, reason="unsigned")
 
     async def test_head_closes_an_unsigned_contract_only_after_the_deadline(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application()

@@ -58,6 +58,7 @@ def test_objection_and_waiver_are_new_work_and_move_no_deadline():
     assert announced["shown"]["refusal_schedule"] == {
         "object_until": "2026-03-10T18:30:00+05:00",
         "refuse_from": "2026-03-11T09:00:00+05:00",
+        "heard_from": None,
         "objections": 0,
         "waived": False,
     }

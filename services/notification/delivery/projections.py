@@ -31,7 +31,8 @@ CREATE_TABLE_SQL = """create table {table}(
 );
 create index on {table}(person);
 create index on {table}(recorded_at)"""
-IS_TRACKED_SQL = "recorded_at > (select since from delivery_tracking) and (lapses_at is null or lapses_at > $1)"
+IS_TRACKED_SQL = """recorded_at > coalesce((select since from delivery_tracking), '-infinity')
+  and (lapses_at is null or lapses_at > $1)"""
 IS_TASK_SQL = "(wait_until <= $1 or not channels && $2::text[])"
 FROM_TASKS_SQL = f"from views.undelivered where {IS_TRACKED_SQL} and {IS_TASK_SQL} and offices && $3::text[]"
 COUNT_SQL = f"select count(*) {FROM_TASKS_SQL}"

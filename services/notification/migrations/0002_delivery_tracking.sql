@@ -1,3 +1,4 @@
--- When this installation began to record deliveries. An ended case's older notices are nobody's task.
+-- The last event from before deliveries were recorded, if there is one. An ended case's older notices are nobody's task.
 create table delivery_tracking(since timestamptz not null);
-insert into delivery_tracking select coalesce(max(at), '-infinity') from events;
+grant select on delivery_tracking to :service;
+insert into delivery_tracking select max(at) from events having count(*) > 0;

@@ -116,6 +116,7 @@ TABLES_OF_CASES = {"sittings/table.html", "sittings/confirmation.html", "offices
 FORMS_WITHOUT_STORED_VALUES = {
     "cases/check.html",
     "cases/conversation/section.html",
+    "cases/delivery/list.html",
     "cases/incomplete/list.html",
     "demonstration/examples.html",
     "evaluation/batch.html",

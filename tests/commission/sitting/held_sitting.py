@@ -39,8 +39,8 @@ class HeldSitting:
     def move_clock(self, moment: str) -> None:
         self.office.clock.at = local_time(f"2026-03-{moment}")
 
-    async def switch_policy_on(self) -> None:
-        event = PolicySet(happened_at=self.office.clock.at, provider=self.region.code, policy="hearing", on=True)
+    async def switch_policy_on(self, policy: str = "hearing") -> None:
+        event = PolicySet(happened_at=self.office.clock.at, provider=self.region.code, policy=policy, on=True)
         await self.office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, event)
 
     async def record_votes(self, **refusal: Any) -> None:
@@ -71,9 +71,9 @@ class HeldSitting:
         return {c["name"]: c for c in await self.office.get_json(FARIDA, f"{self.path}/commands?item={self.loser}")}
 
 
-async def hold_sitting(office: CommissionDriver, edition: dict[str, Any]) -> HeldSitting:
+async def hold_sitting(office: CommissionDriver, edition: dict[str, Any], channel: str = "portal") -> HeldSitting:
     region = await open_region(office, edition)
-    winner, loser = await region.admit("1000000.00"), await region.admit("2000000.00")
+    winner, loser = await region.admit("1000000.00"), await region.admit("2000000.00", channel)
     office.clock.at, starts_at = local_time("2026-03-18 10:00"), local_time("2026-03-19 11:00")
     sitting = await office.post_ok(
         EXECUTOR, "/sittings", body=office.body, starts_at=starts_at, place="3", agenda=[winner, loser]

@@ -13,6 +13,7 @@ from shared.case.disputes.hearing import find_latest_hearing, list_refusal_annou
 from shared.case.disputes.hearing_guard import build_intended_refusal_event
 from shared.case.disputes.remedies import describe_remedies_against_refusal, find_refusal
 from shared.case.loading import load_case
+from shared.contracts.delivery import NoticeHandedOver
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.documents.decisions import build_refusal_document
 from shared.documents.sample_scan import make_sample_scan_pdf
@@ -70,6 +71,25 @@ async def test_chair_approves_only_after_the_hearing_and_the_answer(sitting: Hel
     assert "code" not in await sitting.approve(digest)
     hearing = await sitting.load_hearing()
     assert (hearing.state, hearing.objections[0].answer_text) == ("refused", "The lease has expired.")
+
+
+async def test_protocol_waits_for_the_time_from_the_delivery(office: CommissionDriver) -> None:
+    sitting = await hold_sitting(office, json.loads(load_test_edition().text), "paper")
+    for policy in ("hearing", "delivery"):
+        await sitting.switch_policy_on(policy)
+    await sitting.record_votes()
+    digest = await office.draft_and_sign_protocol(sitting.id)
+    sitting.move_clock("27 09:00")
+    assert (await sitting.approve(digest))["code"] == "notice-not-delivered-yet"
+    [item] = await office.get_json(BOLAT, f"{sitting.path}/refused-items")
+    assert item["waits_for"] == "delivery"
+    notice, told_at = (await sitting.load_hearing()).announcement.id, local_time("2026-03-26 12:00")
+    record = NoticeHandedOver(happened_at=office.clock.at, message=notice, way="post", told_at=told_at)
+    await office.deliver_event("notification", str(sitting.loser), record)
+    sitting.move_clock("30 18:00")
+    assert (await sitting.approve(digest))["code"] == "not-heard-yet"
+    sitting.move_clock("31 09:00")
+    assert "code" not in await sitting.approve(digest)
 
 
 async def test_objection_that_is_only_a_scan_can_be_read_and_answered(sitting: HeldSitting) -> None:

@@ -117,3 +117,9 @@ async def test_later_documents_are_refused_if_the_procedure_has_no_such_step(cou
     application = await counter.register_application()
     refused = await counter.post(f"/applications/{application}/brought-documents", {"documents": [FEE_RECEIPT]})
     assert (refused.status_code, refused.json()["code"]) == (409, "no-such-step")
+
+
+async def test_undelivered_request_cannot_be_missed(admitted_case: AdmittedCase, monkeypatch) -> None:
+    admitted_case.set_clock(30, 10)
+    monkeypatch.setitem(admitted_case.counter.client.headers, "Reglament-Policy", "delivery")
+    assert (await admitted_case.record_missed()).json()["code"] == "notice-not-delivered-yet"

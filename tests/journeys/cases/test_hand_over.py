@@ -1,0 +1,74 @@
+"""Applicants without a cabinet or e-mail, from the announcement of Thursday 5 March 2026 to the refusal."""
+
+import httpx
+
+from tests.browser.plain_page import PlainPage
+from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.disputes.short_cases import REGISTRATION
+from tests.support.hearing import REASONS, HeardCase, switch_hearing
+from tests.support.law_today import build_short_hardship, prepare_case
+
+
+async def announce_to_stranger(installation):
+    """Unlike the driver's own way, this never opens the applicant's cabinet."""
+    published = build_short_hardship("hand-over")
+    driver = await prepare_case(installation, published, (REGISTRATION,))
+    await switch_hearing(installation, published, on=True)
+    case = HeardCase(installation, driver, "determine")
+    await case.set_clock(REGISTRATION["at"])
+    await driver.get_action_method("register")(driver.example_case.acts[0])
+    await installation.wait_until_consistent(driver.application)
+    await case.set_clock("2026-03-05 15:00")
+    assert (await case.announce())["code"] == "accepted"
+    return case
+
+
+def open_portal(installation, client):
+    return httpx.AsyncClient(
+        base_url=installation.http.base_url,
+        cookies={"session": client.token},
+        headers={"Accept-Language": "en"},
+        follow_redirects=True,
+        timeout=60,
+    )
+
+
+async def test_pages_refuse_only_after_the_clerk_has_handed_over(installation):
+    told, lost, scripted = [await announce_to_stranger(installation) for _ in range(3)]
+    await told.set_clock("2026-03-11 10:00")
+    assert (await scripted.refuse())["code"] == "accepted"  # The policy is off, so a program is not held back.
+    async with (
+        open_portal(installation, await told.get_client("register")) as of_clerk,
+        open_portal(installation, await told.get_client("determine")) as of_head,
+    ):
+        clerk, head = PlainPage(of_clerk), PlainPage(of_head)
+        await head.goto(f"/cases/{told.driver.application}")
+        assert "has not reached the applicant" in head.read("#undelivered")
+        assert not head.select("[data-command=refuse-service]")
+
+        await clerk.goto("/work")
+        await clerk.follow("a", "Notices to hand over: 2")
+        assert len(clerk.select("#hand-overs a[href*=tel:]")) == 2
+        assert " ".join(extract_pdf_text(await clerk.download("a", "Print all")).split()).count(REASONS) == 2
+        first, second = (
+            clerk.find(f"a[href*={case.driver.application}/notices]").get("href").rpartition("/")[2]
+            for case in (told, lost)
+        )
+        await clerk.submit(
+            {f"way-{first}": "post", f"on-{first}": "2026-03-10", f"way-{second}": "not-found"}, status=422
+        )
+        assert ("A note is needed" in clerk.read("#errors"), len(clerk.select("#hand-overs select"))) == (True, 1)
+        await clerk.submit({f"note-{second}": "Көшіп кеткен"})
+        assert "There is nothing to hand over" in clerk.read()
+
+        await told.set_clock("2026-03-13 09:00")
+        for case, way, may_refuse in ((told, "Received by post", True), (lost, "Көшіп кеткен", False)):
+            await installation.wait_until_consistent(case.driver.application)
+            await head.goto(f"/cases/{case.driver.application}")
+            assert way in head.read("#deliveries")
+            assert bool(head.select("[data-command=refuse-service]")) == may_refuse
+
+        await clerk.goto(f"/cases/{told.driver.application}")
+        await clerk.follow("[data-command=correct-hand-over]")
+        await clerk.submit({"way": "retracted", "note": "Басқа жол"})
+        assert "has not reached the applicant" in clerk.read("#undelivered")

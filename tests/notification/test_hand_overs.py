@@ -1,0 +1,122 @@
+"""The list of notices to hand over and its command. The notices are dated Tuesday 26 November and Monday 9 December 2019."""
+
+from pathlib import Path
+from uuid import uuid4
+
+import asyncpg
+import pytest
+
+from services.notification import main
+from services.notification.cabinet.documents import build_notice_document, list_notice_ids
+from shared.contracts.intake import CabinetAccessChanged
+from shared.identity.roles import Role
+from tests.notification.story import utc
+from tests.notification.test_mail import run_mail_round
+from tests.notification.test_queues import api_client, auth_headers
+
+__all__ = ["api_client"]
+
+
+class Clerk:
+    def __init__(self, harness, story, http):
+        self.harness, self.http, self.case = harness, http, f"/applications/{story.subject}"
+
+    async def read(self, path, **grant):
+        await self.harness.wait_until_idle()
+        return (await self.http.get(path, headers=auth_headers(uuid4(), Role.CHANCELLERY, **grant))).json()
+
+    async def list_kinds(self, **grant):
+        return [item["kind"] for item in (await self.read("/hand-overs", **grant))["items"]]
+
+    async def read_last_delivery(self):
+        return (await self.read(f"{self.case}/deliveries"))[-1]
+
+    async def send(self, path, **body):
+        headers = auth_headers(uuid4(), Role.CHANCELLERY) | {"Idempotency-Key": str(uuid4())}
+        return (await self.http.post(self.case + path, json=body, headers=headers)).json().get("code", "accepted")
+
+    async def record(self, way, **body):
+        return await self.send(f"/notices/{(await self.read_last_delivery())['id']}/hand-over", way=way, **body)
+
+
+@pytest.fixture
+async def clerk(harness, story, api_client):
+    await story.register()
+    return Clerk(harness, story, api_client)
+
+
+async def test_record_is_checked_and_changed_only_by_a_correction(harness, story, clerk):
+    await story.refuse()
+    assert (await clerk.list_kinds(), await clerk.list_kinds(provider="elsewhere")) == (["decision"], [])
+    harness.clock.at = utc(11, 28, 5)
+    for day in ("2019-11-25", "2019-11-29"):
+        assert await clerk.record("post", on=day) == "hand-over-day-impossible"
+    assert await clerk.record("refused", note=" ") == "hand-over-needs-note"
+    assert [await clerk.record("post", on="2019-11-27") for _ in range(2)] == ["accepted"] * 2
+    assert [row.type for row in await harness.published_events(story)].count("NoticeHandedOver") == 1
+    assert await clerk.record("in-person") == "hand-over-already-recorded"
+    assert await clerk.record("refused", note="Есікті ашпады", is_correction=True) == "accepted"
+    assert ((await clerk.read_last_delivery())["state"], await clerk.list_kinds()) == ("excused", [])
+
+
+async def test_refused_e_mail_is_no_channel_and_makes_a_task(harness, story, clerk, smtp, monkeypatch):
+    monkeypatch.setitem(harness.node.loops, "mail", None)
+    await story.refuse()
+    assert ((await clerk.read_last_delivery())["state"], await clerk.list_kinds()) == ("sending", [])
+    assert (await clerk.read(f"{clerk.case}/channels"))["email"]
+    smtp.recipient_replies = ["550 5.1.1 unknown"] * 2
+    for _ in range(2):  # Two e-mails of one case can conflict, and one then waits for the next round.
+        await run_mail_round(harness, smtp)
+    assert ((await clerk.read_last_delivery())["outcomes"], await clerk.list_kinds()) == (
+        {"email": "failed"},
+        ["decision"],
+    )
+    assert not (await clerk.read(f"{clerk.case}/channels"))["email"]
+
+
+async def test_silent_mail_server_makes_a_task_the_next_morning(harness, story, clerk, monkeypatch):
+    monkeypatch.setitem(harness.node.loops, "mail", None)
+    await story.refuse()
+    assert await clerk.list_kinds() == []
+    harness.clock.at = utc(11, 27, 4)
+    assert await clerk.list_kinds() == ["decision"]
+
+
+async def test_applicant_on_paper_who_can_log_in_is_told_in_the_cabinet(story, clerk):
+    access = CabinetAccessChanged(happened_at=utc(11, 25, 6), counter_scope=None)
+    await story.deliver(story._build_row("intake", str(story.account), 1, access, await story.keys()))
+    await story.refuse()
+    assert ((await clerk.read_last_delivery())["way"], await clerk.list_kinds()) == ("cabinet", [])
+
+
+async def test_upgrade_makes_no_task_of_an_ended_case(postgres, harness, story, clerk):
+    await story.refuse()
+    assert await clerk.list_kinds() == ["decision"]
+    migration = (Path(main.__file__).parent / "migrations/0002_delivery_tracking.sql").read_text()
+    owner = await asyncpg.connect(postgres.dsn, database=await harness.store.pool.fetchval("select current_database()"))
+    await owner.execute(migration[migration.index("insert") :])
+    await owner.close()
+    assert ((await clerk.read_last_delivery())["state"], await clerk.list_kinds()) == ("not-recorded", [])
+
+
+async def test_winner_reads_the_same_next_step_everywhere(harness, story, clerk, smtp):
+    """Ten working days from 9 December, over the holidays of the 16th and 17th, end on the 25th."""
+    await harness.advance_to_approval(story)
+    await story.draw_contract()
+    await harness.wait_until_idle()
+    assert await clerk.send("/notices", channel="paper") == "accepted"
+    step = (await harness.cabinet_state(story))["next_step"]
+    assert (step["turn"], step["title"], step["due"]) == ("applicant", "Sign the contract", "2019-12-25T18:30:00+06:00")
+    case = await story.load_case("notification")
+    letter = build_notice_document(case, list_notice_ids(case)[-1], specimen=False).values["text"]["ru"]
+    paragraph = letter.split("\n\n")[-1]
+    assert all(part in " ".join(paragraph.split()) for part in ("3 000 000", "25 декабря 2019", "канцелярии", "счёта"))
+    assert await clerk.list_kinds() == ["invitation-to-sign"]
+
+    await run_mail_round(harness, smtp)
+    assert paragraph in smtp.accepted[0].get_content()
+    await story.sign_contract("applicant", 10)
+    assert ((await harness.cabinet_state(story))["next_step"]["action"], await clerk.list_kinds()) == (
+        "countersign",
+        [],
+    )
