@@ -93,7 +93,8 @@ async def test_upgrade_makes_no_task_of_an_ended_case(postgres, harness, story, 
     await story.refuse()
     assert await clerk.list_kinds() == ["decision"]
     migration = (Path(main.__file__).parent / "migrations/0002_delivery_tracking.sql").read_text()
-    owner = await asyncpg.connect(postgres.dsn, database=await harness.store.pool.fetchval("select current_database()"))
+    database = await harness.store.pool.fetchval("select current_database()")
+    owner = await asyncpg.connect(postgres.build_database_dsn(database))
     await owner.execute(migration[migration.index("insert") :])
     await owner.close()
     assert ((await clerk.read_last_delivery())["state"], await clerk.list_kinds()) == ("not-recorded", [])

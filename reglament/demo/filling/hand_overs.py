@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from reglament.client import Client
+from reglament.client.client import Client
 
 
 async def hand_over_earlier_notices(clerk: Client, now: datetime) -> None:
