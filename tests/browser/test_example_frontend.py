@@ -19,6 +19,7 @@ from tests.browser.example_frontend import (
     serve_example,
 )
 from tests.journeys.installation import Installation
+from tests.support.messages import list_step_messages
 from tests.support.whole_system import run_installation
 
 SOURCES = sorted(EXAMPLE.glob("src/*.ts"))
@@ -110,10 +111,10 @@ async def test_change_during_an_outage_arrives_after_it(page: Page, installation
     await installation.send_ok("clerk", f"{path}/withdrawal", {})
     await installation.wait_until_consistent(application)
     state = await installation.get("head", f"/api/notification/v1/applications/{application}")
-    await expect(card).not_to_contain_text(state["messages"][-1]["title"])
+    await expect(card).not_to_contain_text(list_step_messages(state)[-1]["title"])
     link.is_up = True
 
-    await expect(card).to_contain_text(state["messages"][-1]["title"], timeout=90_000)
+    await expect(card).to_contain_text(list_step_messages(state)[-1]["title"], timeout=90_000)
     first, resumed = link.sent
     assert resumed["cursor"] in [message["cursor"] for message in link.received]
     assert resumed["token"] != first["token"]

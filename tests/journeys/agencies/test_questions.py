@@ -15,6 +15,7 @@ from tests.intake.agencies.registers import PAID_PROCEDURE, add_fee
 from tests.journeys.filing import CABINET, INTAKE, REGISTERED_AT, build_registration_request
 from tests.journeys.installation import Installation
 from tests.support.agencies import AGENCIES_API, add_agency
+from tests.support.messages import list_step_messages
 from tests.support.waiting import eventually
 from tests.support.whole_system import run_installation
 
@@ -87,6 +88,6 @@ async def test_applicant_is_told_of_the_refusal_for_an_unpaid_fee(own_installati
 
     async def is_told() -> bool:
         state = await applicant.get(f"{CABINET}/applications/{application}")
-        return state["status"]["code"] == "refused" and "Ground: Not paid" in state["messages"][-1]["text"]
+        return state["status"]["code"] == "refused" and "Ground: Not paid" in list_step_messages(state)[-1]["text"]
 
     await eventually(is_told)

@@ -10,6 +10,7 @@ from tests.journeys.filing import (
 )
 from tests.journeys.installation import Installation
 from tests.journeys.live import watch_cabinet
+from tests.support.messages import list_step_messages
 
 
 class TestCabinetContent:
@@ -29,7 +30,7 @@ class TestCabinetContent:
         ]
         assert state["timeline"][1]["due"] == "2019-11-27T18:30:00+06:00"  # two working days from Monday
         assert all(e["because"] for e in state["timeline"])
-        assert [m["template"] for m in state["messages"]] == ["registered", "check-admitted"]
+        assert [m["template"] for m in list_step_messages(state)] == ["registered", "check-admitted"]
 
     async def test_cabinet_uses_the_requested_language(self, installation: Installation) -> None:
         filing = await create_admitted_application(installation)

@@ -17,6 +17,7 @@ from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
+from tests.support.messages import list_step_messages
 from tests.support.variations import exhaustive_case
 
 WELL, CARER, GREENHOUSE = (f"ertis-2025/{code}" for code in ("well", "carer", "greenhouse"))
@@ -112,10 +113,10 @@ async def test_receiving_service_centre_prints_and_hands_out_the_permit(installa
 class TestApplicantsTurn:
     async def test_applicant_is_asked_for_documents_after_the_last_consent(self, installation: Installation) -> None:
         case = await play_until_before(installation, GUEST_HOUSE, "bring")
-        message = (await case.fetch_case_state(""))["messages"][-1]
+        message = list_step_messages(await case.fetch_case_state(""))[-1]
         assert message["text"].startswith("What is needed: Receipt for the fee. Due: 28 March 2024, 18:30.")
         await case.perform_action(next(act for act in case.example_case.acts if act.do == "bring"))
-        assert (await case.fetch_case_state(""))["messages"][-2] == message
+        assert list_step_messages(await case.fetch_case_state(""))[-2] == message
 
     async def test_applicant_is_not_asked_for_documents_if_the_step_is_skipped(
         self, installation: Installation
@@ -160,7 +161,7 @@ class TestReportCorrection:
             await case.send_command("executor", href, build_report_correction("inspection", "positive"))
         )
         assert [(r["outcome"], r["findings"]) for r in state["reports"]] == [("positive", "До водозабора 500 м.")]
-        assert state["messages"][-1]["text"].endswith("Why it was corrected: Не тот участок.")
+        assert list_step_messages(state)[-1]["text"].endswith("Why it was corrected: Не тот участок.")
         assert "Положительное" in await read_document_text(case, f"{at}/inspection/paper")
         assert (await installation.http.get(f"{EXPERTISE}/papers/codes/{old_code}")).json()["code"] == "replaced"
         await installation.wait_until_consistent(case.application)
@@ -241,7 +242,10 @@ class TestDeterminationCorrection:
         await case.send_command("head", href, SUBSIDY_REQUEST | CORRECTION_REASON)
         assert await get_remaining_budget(case) - remaining_before == 720_001
         assert "40 000 тенге" in await read_document_text(case, f"{determination_path(case)}/paper")
-        assert "40\N{NO-BREAK SPACE}000 tenge" in (await notify_applicant(installation, case))["messages"][-1]["text"]
+        assert (
+            "40\N{NO-BREAK SPACE}000 tenge"
+            in list_step_messages(await notify_applicant(installation, case))[-1]["text"]
+        )
         assert (await installation.http.get(f"{COMMISSION}/papers/codes/{old_code}")).json()["code"] == "replaced"
         await installation.send_refused(
             await case.stage.get_client("head"),
@@ -286,7 +290,7 @@ class TestDeterminationCorrection:
             await case.send_command(
                 "head", f"{determination_path(case)}/corrections/grant", SUBSIDY_REQUEST | CORRECTION_REASON
             )
-        first, second = (await notify_applicant(installation, case))["messages"][-2:]
+        first, second = list_step_messages(await notify_applicant(installation, case))[-2:]
         assert "400\N{NO-BREAK SPACE}000,50 tenge" in first["text"]
         assert "40\N{NO-BREAK SPACE}000 tenge" in second["text"]
 

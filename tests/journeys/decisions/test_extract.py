@@ -24,6 +24,7 @@ from tests.journeys.result_mail import (
     mail_server,  # noqa: F401 - a fixture
 )
 from tests.support import law_today
+from tests.support.messages import list_step_messages
 
 COMMISSION = "/api/commission/v1"
 ALL_VOTES_AGAINST = {"in_favour": 0, "against": 5}
@@ -50,7 +51,7 @@ class TestGrantedByCouncil:
         state = await case.play_all_actions()
 
         assert (state["status"]["code"], state["result"]["event"], state["open"]) == ("extract", "ResultIssued", [])
-        assert state["messages"][-1]["template"] == "result-extract"
+        assert list_step_messages(state)[-1]["template"] == "result-extract"
         numbers = state["result"]["papers"]
         assert set(numbers) == {"extract", "cover-letter"}
         assert all(re.fullmatch(r"KRG-\d+/2019", number) for number in numbers.values())
@@ -79,7 +80,7 @@ class TestRefusedByCouncil:
         acts = [act | ALL_VOTES_AGAINST if act["do"] == "decide" else act for act in acts]
         case = await law_today.prepare_case(installation, law_today.build_grant("council", "infrastructure"), acts)
         state = await case.play_all_actions()
-        assert (state["status"]["code"], state["messages"][-1]["template"]) == ("refused", "result-refusal")
+        assert (state["status"]["code"], list_step_messages(state)[-1]["template"]) == ("refused", "result-refusal")
         assert state["result"]["reasons"] == "Шарттарға сәйкестігі талқыланды."
         assert set(state["result"]["papers"]) == {"refusal", "cover-letter"}
         await installation.wait_until_consistent(case.application)

@@ -14,6 +14,7 @@ from tests.journeys.filing import COMMISSION, INTAKE, create_registered_applicat
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
+from tests.support.messages import list_step_messages
 
 REASONS = {"reasons": "Ауданда тұратыны расталды."}
 
@@ -50,7 +51,7 @@ async def test_complaint_keeps_its_deadlines_and_ends_in_a_successor(installatio
 async def test_debt_is_not_asked_for_during_a_complaint_and_goes_with_the_stop(installation: Installation) -> None:
     case = await play_monthly_grant(installation)
     await case.stop_after_three_payments()
-    assert "to be repaid" in (await case.read_cabinet())["messages"][-1]["text"]
+    assert "to be repaid" in list_step_messages(await case.read_cabinet())[-1]["text"]
     await installation.send_refused(
         case.applicant, f"{case.path}/complaints", {"text": "?"}, code="complaint-subject-required", status=422
     )
@@ -73,7 +74,7 @@ async def test_late_complaint_is_taken_and_lateness_counts_from_the_real_receipt
     assert last_day == "2026-06-12"
     complaint = await case.complain(at="2026-06-12 10:00+05:00")  # an applicant cannot backdate
     assert (await case.read_complaint())["late"]
-    assert "may be left unconsidered" in (await case.read_cabinet())["messages"][-1]["text"]
+    assert "may be left unconsidered" in list_step_messages(await case.read_cabinet())[-1]["text"]
     await case.applicant.command(f"{complaint}/withdrawal", {})
     assert (await case.read_complaint())["outcome"] == "unconsidered"
 

@@ -7,6 +7,7 @@ from tests.journeys.filing import NOTIFICATION
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy
 from tests.support.law_today import HARDSHIP_ACTS, build_hardship, prepare_case
+from tests.support.messages import list_step_messages
 
 GRANT = (
     {"do": "determine", "at": "2026-03-10 12:00", "outcome": "granted"},
@@ -38,7 +39,7 @@ async def test_hardship_case_from_the_last_day_to_announce_to_its_payment(instal
         assert [task["refusal_schedule"] for task in await list_tasks("head")] == [schedule]
         state = await driver.play_all_actions()
     assert state["given"]["pay_by"]["due"] == "2026-03-17T18:30:00+05:00"
-    assert state["messages"][-1]["text"].endswith("The deadline is 17 March 2026.")
+    assert list_step_messages(state)[-1]["text"].endswith("The deadline is 17 March 2026.")
     assert [(t["kind"], t["due"]) for t in await list_tasks("executor")] == [("carry_out", "2026-03-17T18:30:00+05:00")]
     entitlement = f"/api/commission/v1/entitlements/{application}"
     assert (await read("executor", entitlement))["pay_by"] == state["given"]["pay_by"]

@@ -23,6 +23,7 @@ from tests.journeys.downloads import download_case_file
 from tests.journeys.filing import CABINET, INTAKE
 from tests.journeys.installation import Installation
 from tests.support.hearing import REASONS, HeardCase
+from tests.support.messages import list_step_messages
 from tests.support.waiting import eventually
 
 OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Тіркеу туралы анықтама берілмеген."
@@ -184,7 +185,7 @@ async def test_clerk_retracts_a_mistaken_dismissal_and_records_the_right_decisio
     await case.clerk.command(retraction, reason)
     state = await case.read_cabinet()
     assert state["open_complaint"]["answer_by"] == "2026-05-13T18:30:00+05:00"
-    assert ("13 May" in state["messages"][-1]["text"], "Бөтен іс" in str(state)) == (True, False)
+    assert ("13 May" in list_step_messages(state)[-1]["text"], "Бөтен іс" in str(state)) == (True, False)
     assert (await installation.send(case.applicant, f"{case.path}/documents/{scan}", method="GET")).status_code == 404
     found = await installation.http.post(f"{INTAKE}/papers/codes/searches", json={"code": code})
     assert found.json()["code"] == "complaint-notice-retracted"

@@ -14,6 +14,7 @@ from tests.journeys.disputes.short_cases import (
 from tests.journeys.installation import Installation
 from tests.support.hearing import REASONS, HeardCase, prepare_heard_case, switch_hearing
 from tests.support.law_today import HARDSHIP_ACTS, build_grant
+from tests.support.messages import list_step_messages
 
 OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Тіркеу туралы анықтама берілмеген."
 GRANT_ACTS = ({"do": "register", "receipt": "2026-03-05 10:00", "at": "2026-03-05 10:10"},)
@@ -51,7 +52,7 @@ async def test_refusal_waits_for_the_hearing_and_answers_the_objection(installat
     assert (state["hearing"]["object_until"], state["hearing"]["refuse_from"], state["open"][0]["due"]) == (
         *("2026-03-10T18:30:00+05:00", "2026-03-11T09:00:00+05:00", "2026-03-13T18:30:00+05:00"),
     )
-    assert state["messages"][-1]["template"] == "refusal-intended"
+    assert list_step_messages(state)[-1]["template"] == "refusal-intended"
     assert await read_listed_time_to_object(case) == "2026-03-10T18:30:00+05:00"
     letter = await read_pdf(case, f"/api/commission/v1/applications/{state['id']}/hearing/paper")
     assert [text for text in (REASONS, "10 марта 2026 года, 18:30") if text not in letter] == []
@@ -72,7 +73,7 @@ async def test_refusal_waits_for_the_hearing_and_answers_the_objection(installat
     assert (await case.fetch_state())["hearing"]["objections"][0]["answer"] is None
 
     await notify(case, "2026-03-11 10:00")
-    assert (await case.fetch_state())["messages"][-1]["text"].endswith(f"11.03.2026: {ANSWER}")
+    assert list_step_messages(await case.fetch_state())[-1]["text"].endswith(f"11.03.2026: {ANSWER}")
     (shown,) = (await case.fetch_state())["hearing"]["objections"]
     assert (shown["text"], shown["answer"], shown["crossed"]) == (OBJECTION, ANSWER, False)
     visitor = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider=state["offices"][0]))

@@ -30,6 +30,7 @@ from tests.journeys.successors import (
 )
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.law_today import build_grant, prepare_case
+from tests.support.messages import list_step_messages
 from tests.support.whole_system import PROCEDURE
 
 NEW_DECISION = {"do": "determine", "at": "2026-05-20 10:00"}
@@ -43,7 +44,7 @@ async def test_cancelled_refusal_is_granted_from_the_month_of_applying(installat
     state = await chain.cancel_refusal("2026-05-13 11:00")
     assert state["decision_due"] == "2026-05-25T18:30:00+05:00"
     assert [earlier["id"] for earlier in state["succession"]["predecessors"]] == [old]
-    assert [message["template"] for message in state["messages"]] == ["registered-anew"]
+    assert [message["template"] for message in list_step_messages(state)] == ["registered-anew"]
 
     await chain.play(NEW_DECISION | {"what": "taught-at-home"}, {"do": "notify", "at": "2026-05-20 11:00"})
     entitlement = await chain.get("executor", f"{COMMISSION}/entitlements/{chain.application}")

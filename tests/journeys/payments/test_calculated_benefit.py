@@ -12,6 +12,7 @@ from tests.journeys.successors import COMMISSION, INTAKE, Chain, get_state, read
 from tests.journeys.targeted_assistance import FAMILY, NEWBORN, enter_poverty_line, grant_assistance
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.law_today import local_time
+from tests.support.messages import list_step_messages
 
 
 async def draw_pay_list(chain: Chain, day: str) -> list[str]:
@@ -97,7 +98,7 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     announced = await get_state(chain)
     assert "38" in announced["hearing"]["reduced_to"]["sum"]
     assert announced["hearing"]["added_debt"] == "10000.00"  # A third of the quarter's 30,000 more.
-    assert "You would have to repay 10" in announced["messages"][-1]["text"]
+    assert "You would have to repay 10" in list_step_messages(announced)[-1]["text"]
     page = await open_path(installation, await chain.driver.get_applicant_client(), f"/cases/{chain.application}")
     assert all(part in page.text for part in ("We intend to reduce", "would have to be repaid", "Open the preliminary"))
     text, _ = await read_document(chain, INTAKE, "grant-announcement")
@@ -112,7 +113,7 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     await chain.send("head", path, **richer, replies=replies)
     state = await get_state(chain)
     assert (state["given"]["owed"], state["hearing"]["state"]) == ("10000.00", "refused")
-    assert "will be withheld from the next payments" in state["messages"][-1]["text"]
+    assert "will be withheld from the next payments" in list_step_messages(state)[-1]["text"]
     assert (
         "The benefit was recalculated after the hearing"
         in (await open_path(installation, head, f"/cases/{chain.application}")).text
@@ -123,7 +124,7 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     await chain.send("head", path, **richest, announce=True)
     await get_state(chain)
     await chain.send("head", f"{INTAKE}/applications/{chain.application}/revocation/dropping")
-    assert (await get_state(chain))["messages"][-1]["template"] == "reduction-dropped"
+    assert list_step_messages(await get_state(chain))[-1]["template"] == "reduction-dropped"
     assert await chain.send_refused("head", path, **richest) == "reduction-not-announced"
 
 
@@ -144,7 +145,7 @@ async def test_late_reduction_has_its_own_hearing_and_complaint(installation: In
     assert await draw_pay_list(chain, "2026-09-14") == ["37060.00"]
     assert (await get_recalculation_form(chain))["household"]["default"] == household
     await chain.send("head", path, **richer | {"answers": build_answers("330000", "2026-02-25")})
-    assert "14.12.2026" in (await get_state(chain))["messages"][-1]["text"]
+    assert "14.12.2026" in list_step_messages(await get_state(chain))[-1]["text"]
 
     page = await open_path(
         installation, await chain.driver.get_applicant_client(), f"/cases/{chain.application}/complain"

@@ -18,6 +18,7 @@ from tests.journeys.officials import (
     prepare_example_case,
 )
 from tests.journeys.social_assistance import grant_benefit
+from tests.support.messages import list_step_messages
 
 COMMISSION, PROVIDER = "/api/commission/v1", "sozak-social"
 PAYMENTS = f"{COMMISSION}/payments/{PROVIDER}"
@@ -69,13 +70,13 @@ async def test_one_executor_cannot_pay_a_grant_again_into_another_account(instal
 
         assert (await confirm_offered(head, entitlement, reference="№ 17, 08.12.2015"))["Sent to"] == own
         assert (await confirm_offered(head, entitlement))["New payment details"] == OTHER_ACCOUNT
-        messages = (await read_state(installation, case))["messages"]
+        messages = list_step_messages(await read_state(installation, case))
         table = f"{PAYMENTS}/pay-lists/{(await executor.command(f'{PAYMENTS}/pay-lists', {}))['id']}"
         assert (await installation.send(executor, table, method="GET")).status_code == 404
-        assert (await read_state(installation, case))["messages"] == messages
+        assert list_step_messages(await read_state(installation, case)) == messages
         await confirm_offered(head, PAYMENTS)
     assert await read_accounts(executor, table, case.applicant.number) == [OTHER_ACCOUNT]
-    *_, changed, sent = (await read_state(installation, case))["messages"]
+    *_, changed, sent = list_step_messages(await read_state(installation, case))
     assert ("ends in 0100" in changed["text"], "ends in 0100" in sent["text"]) == (True, True)
     assert sent["title"] == "The money was sent to the bank"
     review = await head.get(f"{PAYMENTS}/review")
@@ -95,8 +96,9 @@ async def test_applicant_stays_due_and_is_told_why_until_the_account_can_be_used
     assert await draw_pay_list(installation, case) == []
     state = await read_state(installation, case)
     assert (state["given"]["payments"], state["given"]["held"]) == ([], "no-account")
-    assert [message["template"] for message in state["messages"]].index("payment-held") == len(state["messages"]) - 1
-    assert "To get the money, give your bank account" in state["messages"][-2]["text"]
+    messages = list_step_messages(state)
+    assert [message["template"] for message in messages].index("payment-held") == len(messages) - 1
+    assert "To get the money, give your bank account" in messages[-2]["text"]
     await executor.command(f"{entitlement}/account", {"iban": OTHER_ACCOUNT}, method="PUT")
     assert await draw_pay_list(installation, case) == [OTHER_ACCOUNT]
 
@@ -109,7 +111,7 @@ async def test_applicant_stays_due_and_is_told_why_until_the_account_can_be_used
     await executor.command(f"{entitlement}/cash", {}, method="PUT")
     assert await draw_pay_list(installation, case) == ["In cash"]
     state = await read_state(installation, case)
-    assert (state["given"]["held"], state["messages"][-1]["template"]) == (None, "payment-in-cash")
+    assert (state["given"]["held"], list_step_messages(state)[-1]["template"]) == (None, "payment-in-cash")
 
 
 async def test_corrected_account_needs_a_second_official_like_any_other(installation: Installation) -> None:
@@ -125,7 +127,7 @@ async def test_corrected_account_needs_a_second_official_like_any_other(installa
     wrong = {"reason": "-", "payment": {"iban": OTHER_ACCOUNT[:-1] + "1"}}
     await installation.send_refused(clerk, href, wrong, code="no-bank-account", status=422)
     await clerk.command(href, {"reason": "-", "payment": {"cash": True}})
-    assert (await read_state(installation, case))["messages"][-1]["template"] == "cash-chosen"
+    assert list_step_messages(await read_state(installation, case))[-1]["template"] == "cash-chosen"
     async with apply_policy(installation, PROVIDER, "four-eyes"):
         await clerk.command(href, {"reason": "-", "payment": {"iban": OTHER_ACCOUNT.lower()}})
         assert (await read_state(installation, case))["payment"]["cash"]

@@ -14,6 +14,7 @@ from tests.journeys.available_commands import fetch_available_commands
 from tests.journeys.installation import Installation, Json
 from tests.journeys.social_assistance import grant_benefit, play_acts, prepare_hardship_case, prepare_short_case
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
+from tests.support.messages import list_step_messages
 
 
 class TestMonthlyBenefit:
@@ -47,7 +48,7 @@ class TestMonthlyBenefit:
         assert (await case.fetch_case_state(done["after"]))["given"]["owed"] == "1982.00"
         done = await executor.command(f"{path}/resumption", {"ground": "death", "reason": "-"})
         state = await case.fetch_case_state(done["after"])
-        assert (state["given"]["stopped"], state["messages"][-1]["title"]) == (
+        assert (state["given"]["stopped"], list_step_messages(state)[-1]["title"]) == (
             None,
             "The payments were stopped by mistake",
         )

@@ -26,6 +26,7 @@ from tests.journeys.social_assistance import (
 )
 from tests.support.agencies import AGENCIES_API, AddedAgency
 from tests.support.examples import run_example
+from tests.support.messages import list_step_messages
 from tests.support.waiting import eventually
 from tests.support.whole_system import PROCEDURE
 
@@ -88,7 +89,7 @@ async def test_payment_returned_twice_is_on_the_next_pay_list_once_and_then_paid
 
     state = await case.fetch_case_state(after)
     assert [payment["paid_on"] for payment in state["given"]["payments"]] == [None, None, "2015-12-10"]
-    assert "was paid to you on 10 December 2015." in state["messages"][-1]["text"]
+    assert "was paid to you on 10 December 2015." in list_step_messages(state)[-1]["text"]
     assert "Paid: 51 532" in await read_page(installation, applicant, f"/cases/{case.application}")
     assert "Paid: 10 December" in await read_page(installation, applicant, "/")
     assert "AC04" in await read_page(installation, executor, f"/entitlements/{case.application}")

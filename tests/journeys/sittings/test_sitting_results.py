@@ -14,6 +14,7 @@ from tests.journeys.hardship_sitting import (
 )
 from tests.journeys.installation import Installation, Json
 from tests.journeys.officials import play_between
+from tests.support.messages import list_step_messages
 from tests.support.variations import variations
 
 TEN_MCI = {"what": "hardship", "count": "10", "votes": "for"}
@@ -112,7 +113,7 @@ async def test_case_is_voted_on_again_sent_back_and_granted_after_a_new_sitting(
     for act in case.example_case.acts[-2:]:
         state = await case.perform_action(act)
     assert state["given"]["gives"]["sum"] == "198\N{NO-BREAK SPACE}200 tenge"
-    templates = [message["template"] for message in state["messages"]]
+    templates = [message["template"] for message in list_step_messages(state)]
     assert templates[templates.index("heard-again") + 1] == "sitting-scheduled"
     for service in ("intake", "expertise", "commission", "notification"):
         await installation.wait_until_consistent(case.application)
