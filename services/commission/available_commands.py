@@ -69,7 +69,7 @@ async def offer_application_commands(
     contract = await work.find_aggregate(GrantContract, contract_stream_id(case.application))
     if contract and is_contract_visible(case, contract, to_applicant=can_act_for_applicant(case, caller, work.now)):
         offers += await offer_to_enter_missing_contract_details(work, case, contract, caller, language)
-        offers += offer_contract_commands(case, contract, caller)
+        offers += [offer async for offer in offer_contract_commands(work, case, contract, caller)]
     if contract:
         offers += await offer_contract_money_commands(work, case, contract, language)
     offers += [offer async for offer in offer_result_document_commands(work, case, language, is_specimen=is_specimen)]

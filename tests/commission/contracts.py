@@ -102,11 +102,12 @@ class Grant:
         return str((await self.office.get_json(HEAD, f"/budgets/{self.competition.provider}/{year}"))["reserved"])
 
 
-async def win_grant(office: CommissionDriver, channel: str = "portal") -> Grant:
+async def win_grant(office: CommissionDriver, channel: str = "portal", *, has_account: bool = True) -> Grant:
     """Return a grant whose contract waits for its signatures. The budget of 2026 is 1,000,000."""
     competition = await open_competition(office)
     grant = Grant(competition, await competition.admit(await competition.register("600000.00", channel=channel)))
     await grant.set_budget("1000000")
-    await grant.give_account(IBAN)
+    if has_account:
+        await grant.give_account(IBAN)
     await competition.finish(await competition.rank({grant.application: (15, 15, 15)}))
     return grant

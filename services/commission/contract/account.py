@@ -8,12 +8,12 @@ from services.commission.benefits.entitlement.commands import ChooseCashPayment,
 from services.commission.benefits.entitlement.payee import get_applicant_name, get_personal_text_or_empty
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
 from services.commission.contract.domain import GrantContract, contract_stream_id
-from services.commission.contract.requisites import ContractDetailsByParty
+from services.commission.contract.requisites import ContractDetailsByParty, build_account_target
 from shared.case.case import Case
 from shared.case.loading import load_case, load_case_with_predecessors
 from shared.case.money.payment_details import get_payment_details_filed_with_application
 from shared.case.refusals import UnknownApplication
-from shared.case.successors import find_decision_cancelled_event, get_original_application_id
+from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChanged
 from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -77,12 +77,12 @@ def build_request_to_confirm_account(
     work: UnitOfWork, case: Case, change: PaymentDetailsChange, request: UUID
 ) -> ConfirmationRequest:
     """Build the request that a second official confirms. It replaces any other change of the application's account."""
-    iban, target = get_personal_text_or_empty(change.payment.iban), f"account:{get_original_application_id(case)}"
+    iban = get_personal_text_or_empty(change.payment.iban)
     kind: ConfirmationKind = "contract-account" if iban else "contract-cash"
     proposal = Proposal(
         provider=case.registered.provider,
         kind=kind,
-        target=target,
+        target=build_account_target(case),
         application=case.application,
         is_correction=change.correction is not None,
     )

@@ -1,11 +1,16 @@
 """The commands that are available on a grant contract."""
 
-from collections.abc import Iterator
+from collections.abc import AsyncIterator, Collection
 
 from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.benefits.confirmation.handlers import is_confirmation_required
 from services.commission.contract import api, handlers
 from services.commission.contract.domain import GrantContract
-from services.commission.contract.requisites import ContractPartyDetails, build_missing_party_details_error
+from services.commission.contract.requisites import (
+    ContractPartyDetails,
+    build_missing_party_details_error,
+    is_missing_account_queued,
+)
 from services.commission.duties import is_account_barred_from_paying_case
 from shared.case.case import Case
 from shared.case.people.representation import can_act_for_applicant
@@ -14,6 +19,7 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
+from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
 from shared.web.available_commands.fields import PAPER_SIGNATURE_SCHEMA
 from shared.web.available_commands.offer import CandidateCommand, preset_fields_to_stop_applicant_backdating
@@ -39,6 +45,8 @@ async def offer_to_enter_missing_contract_details(
         own = [party for party in own if party != APPLICANT_PARTY_CODE]
     schema = requisites.build_missing_details_form_schema(own, [APPLICANT_PARTY_CODE] if is_head else [], language)
     awaited = set(own) - {APPLICANT_PARTY_CODE} if is_head and case.registered.channel != "paper" else set(own)
+    if await is_missing_account_queued(work, case, contract.incomplete):
+        awaited.discard(APPLICANT_PARTY_CODE)
     is_due = bool(awaited & set(contract.incomplete))
     if not (is_due or schema["properties"]):
         return []
@@ -50,11 +58,26 @@ async def offer_to_enter_missing_contract_details(
         schema={"requisites": schema},
         example={"requisites": {own[0]: {"account": "–"}}},
         step_kind="sign-contract" if is_due else None,
+        summary_values=await _describe_wait_for_confirmation(work, case, caller, schema["properties"], language),
     )
     return [command]
 
 
-def offer_contract_commands(case: Case, contract: GrantContract, caller: Caller) -> Iterator[CandidateCommand]:
+async def _describe_wait_for_confirmation(
+    work: UnitOfWork, case: Case, caller: Caller, parties: Collection[str], language: Language
+) -> dict[str, str]:
+    """Say that an account entered by an official will wait. The other parties' details take effect at once."""
+    if APPLICANT_PARTY_CODE not in parties or can_act_for_applicant(case, caller, work.now):
+        return {}
+    if not await is_confirmation_required(work, case.registered.provider):
+        return {}
+    line = "takes_effect" if len(parties) == 1 else "account_takes_effect"
+    return {line: get_choice_titles(["once-confirmed"], language)["once-confirmed"]}
+
+
+async def offer_contract_commands(
+    work: UnitOfWork, case: Case, contract: GrantContract, caller: Caller
+) -> AsyncIterator[CandidateCommand]:
     path_params, digest = {"application": contract.terms.application}, {"digest": contract.digest}
     time_fields = preset_fields_to_stop_applicant_backdating(caller)
     if contract.in_force or contract.end_state:
@@ -64,7 +87,7 @@ def offer_contract_commands(case: Case, contract: GrantContract, caller: Caller)
         ("contract", f"{COMMISSION_API_PREFIX}/contracts/{contract.terms.application}/paper"),
     )
     blanks = (
-        build_missing_party_details_error(case, contract.incomplete)
+        await build_missing_party_details_error(work, case, contract.incomplete)
         if contract.incomplete and not contract.signatures
         else None
     )

@@ -9,14 +9,16 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
+from services.commission.benefits.confirmation.handlers import load_confirmation_queue
 from services.commission.contract.commands import PartyRequisitesInput
-from services.commission.contract.refusals import ContractHasBlanks, NotAContractParty
+from services.commission.contract.refusals import ContractAccountUnconfirmed, ContractHasBlanks, NotAContractParty
 from services.commission.duties import require_not_barred_from_paying_case
 from shared.case.case import Case
 from shared.case.money.payment_details import get_payment_details
 from shared.case.people.address import get_applicant_address
 from shared.case.policies import Policy, load_policies
 from shared.case.refusals import InvalidBankAccountNumber
+from shared.case.successors import get_original_application_id
 from shared.documents.published import LegalActDocumentSettings
 from shared.documents.requisites import find_party_official_details
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -136,14 +138,32 @@ async def require_may_enter_applicant_bank_account(
         await require_not_barred_from_paying_case(work, case, typist)
 
 
-def build_missing_party_details_error(case: Case, incomplete: Iterable[str]) -> ContractHasBlanks:
-    return ContractHasBlanks(parties=[get_participant_title(case.edition, party) for party in incomplete])
+def build_account_target(case: Case) -> str:
+    """Return the key under which a change of the applicant's account waits in the confirmation queue."""
+    return f"account:{get_original_application_id(case)}"
+
+
+async def is_missing_account_queued(work: UnitOfWork, case: Case, incomplete: tuple[str, ...]) -> bool:
+    """Return whether the contract lacks the applicant's account only until a second official confirms it."""
+    if APPLICANT_PARTY_CODE not in incomplete:
+        return False
+    queue = await load_confirmation_queue(work, case.registered.provider)
+    target = build_account_target(case)
+    return any(entry.kind == "contract-account" and entry.target == target for entry in queue.waiting.values())
+
+
+async def build_missing_party_details_error(
+    work: UnitOfWork, case: Case, incomplete: tuple[str, ...]
+) -> ContractHasBlanks:
+    is_queued = await is_missing_account_queued(work, case, incomplete)
+    refusal = ContractAccountUnconfirmed if is_queued else ContractHasBlanks
+    return refusal(parties=[get_participant_title(case.edition, party) for party in incomplete])
 
 
 async def require_complete_party_details(work: UnitOfWork, case: Case, incomplete: tuple[str, ...]) -> None:
     """Raise ContractHasBlanks if a contract party's details are missing and the policy `complete-contracts` is on."""
     if incomplete and (await load_policies(work)).is_on(Policy.COMPLETE_CONTRACTS, case.registered.provider):
-        raise build_missing_party_details_error(case, incomplete)
+        raise await build_missing_party_details_error(work, case, incomplete)
 
 
 def _capitalise(text: str) -> str:

@@ -59,7 +59,7 @@ commands:
       kk: Шарт осы деректемелермен қайта жасалады. Бірінші қол қойылғанға дейін оларды түзетуге болады.
       ru: Договор будет составлен заново с этими реквизитами. До первой подписи их можно исправить.
       en: The contract is drawn up again with these requisites. They can be corrected until the first signature.
-    done: {kk: "Деректемелер шартқа енгізілді", ru: "Реквизиты внесены в договор", en: "The contract's requisites are entered"}
+    done: {kk: "Деректемелер сақталды", ru: "Реквизиты сохранены", en: "The requisites are saved"}
     fields: &requisites
       requisites: {title: {kk: "Тараптардың деректемелері", ru: "Реквизиты сторон", en: "Requisites of the parties"}}
       name: {title: {kk: "Толық атауы", ru: "Полное наименование", en: "Full name"}}
@@ -78,6 +78,8 @@ commands:
     fields: *requisites
 
 fields:
+  account_takes_effect:
+    title: {kk: "Өтініш берушінің жаңа шоты қашан күшіне енеді", ru: "Когда вступит в силу новый счёт заявителя", en: "The applicant's new account takes effect"}
   sum: {title: {kk: "Берілетін сома, теңге", ru: "Сколько выделить, тенге", en: "Sum to grant, tenge"}, format: money}
 
 problems:
@@ -88,6 +90,13 @@ problems:
       kk: Өтініш беруші өз шотын өзі не кеңсе арқылы көрсетеді, қалғанын басшы енгізеді.
       ru: Свой счёт заявитель указывает сам или через канцелярию, остальное вносит руководитель.
       en: The applicant enters their own account, or gives it to the chancellery. The head enters the rest.
+  contract-account-unconfirmed:
+    title: {kk: Өтініш берушінің шоты растауды күтіп тұр, ru: Счёт заявителя ждёт подтверждения, en: The applicant's account waits for confirmation}
+    detail: {kk: "Шартта әзірге кімнің деректемелері жоқ: {parties}.", ru: "Чьих реквизитов пока нет в договоре: {parties}.", en: "Whose requisites are not in the contract yet: {parties}."}
+    fix:
+      kk: Шот екінші қызметкер растағаннан кейін шартқа енеді. Оны қайта енгізудің қажеті жоқ.
+      ru: Счёт появится в договоре, когда его подтвердит второй сотрудник. Вносить его заново не нужно.
+      en: The account appears in the contract when a second official confirms it. Do not enter it again.
   contract-already-signed:
     title: {kk: Шартқа қол қойылып қойған, ru: Договор уже начали подписывать, en: A party has already signed the contract}
     fix:

@@ -51,6 +51,18 @@ class TestAccount:
         assert [(c["was"], c["now"], bool(c["confirmed_by"])) for c in finding["changes"]] == [(IBAN, OTHER_IBAN, True)]
         assert "account-changed" in await list_messages(grant)
 
+    async def test_clerk_is_told_that_the_missing_account_waits(self, office: CommissionDriver) -> None:
+        grant = await win_grant(office, "paper", has_account=False)
+        await grant.switch_on("four-eyes")
+        await grant.switch_on("complete-contracts")
+        await office.put(CLERK, f"{grant.path}/requisites", requisites={"applicant": {"account": IBAN}})
+        commands = {c["name"]: c for c in await office.get_json(CLERK, f"/applications/{grant.application}/commands")}
+        entering, signing = commands["complete-contract"], commands["record-signature"]
+        assert [line["format"] for line in entering["says"]] == ["pending"]
+        assert entering["step"] is None
+        assert "растауды күтіп тұр" in signing["blocked"]["title"]
+        assert signing["caution"] == signing["blocked"]
+
     async def test_corrected_account_is_paid(self, grant: Grant) -> None:
         await grant.give_account(OTHER_IBAN, is_correction=True)
         await grant.sign()
