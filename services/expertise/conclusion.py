@@ -45,7 +45,8 @@ class ExpertFindings(FrozenModel):
 class ExpertConclusion(FrozenModel):
     """One filed version of the experts' conclusion.
 
-    `corrects` is the previous version's digest, and `reason` explains the correction.
+    `corrects` is the previous version's digest, and `reason` explains the correction. `institute` is the name, by
+    language, that the requisites gave the institute when the version was signed.
     """
 
     number: int
@@ -54,6 +55,7 @@ class ExpertConclusion(FrozenModel):
     at: datetime
     corrects: str | None = None
     reason: str | None = None
+    institute: dict[str, str] | None = None
 
 
 def validate_criterion_points(points: Mapping[str, int], scales: tuple[CriterionPointRange, ...]) -> None:

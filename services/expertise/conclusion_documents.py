@@ -8,7 +8,9 @@ from services.expertise.schemas import list_examination_criteria
 from shared.case.case import Case
 from shared.case.people.officials import load_names_of_officials
 from shared.documents.issuing import build_document_location
+from shared.documents.published import load_act_document_settings
 from shared.documents.rendering import PdfDocument
+from shared.documents.requisites import find_party_official_details
 from shared.documents.values import (
     build_applicant_template_values,
     build_signature_line_values,
@@ -30,6 +32,13 @@ def build_conclusion_location(kind: str, examination: ExpertExamination, conclus
     return build_document_location(kind, examination.application, examination.step, conclusion.number)
 
 
+async def load_institute_name(work: UnitOfWork, case: Case) -> dict[str, str] | None:
+    """Return the institute's name from the operator's requisites, by language."""
+    settings = await load_act_document_settings(work, case.edition.act.code)
+    name = find_party_official_details(case.edition, INSTITUTE_PARTICIPANT_CODE, settings.requisites).name
+    return to_bilingual_text(name) if name else None
+
+
 def build_conclusion_copy(
     case: Case, examination: ExpertExamination, conclusion: ExpertConclusion, specimen: bool
 ) -> PdfDocument:
@@ -43,8 +52,9 @@ def build_conclusion_copy(
         }
         for criterion in list_examination_criteria(examination, case)
     ]
+    title_in_act = get_participant_title(case.edition, INSTITUTE_PARTICIPANT_CODE)
     values = {
-        "provider": to_bilingual_text(get_participant_title(case.edition, INSTITUTE_PARTICIPANT_CODE)),
+        "provider": conclusion.institute or to_bilingual_text(title_in_act),
         "number": case.registered.number,
         "day": format_date_in_case_time_zone(case, conclusion.at),
         "applicant": build_applicant_template_values(case),

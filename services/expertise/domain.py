@@ -74,6 +74,7 @@ class ExpertExamination(Aggregate):
         findings: ExpertFindings
         digest: str
         at: datetime
+        institute: dict[str, str] | None = None
 
     class ConclusionCorrected(Aggregate.Event, SensitiveModel):
         by: UUID
@@ -82,6 +83,7 @@ class ExpertExamination(Aggregate):
         corrects: str
         reason: FreeText
         at: datetime
+        institute: dict[str, str] | None = None
 
     @staticmethod
     def create_id(application: UUID, step: str) -> str:
@@ -145,7 +147,9 @@ class ExpertExamination(Aggregate):
             self._require_conclusion_not_filed()
             self._apply_opinion_given(expert, findings, at)
 
-    def file_conclusion(self, by: UUID, findings: ExpertFindings, at: datetime) -> None:
+    def file_conclusion(
+        self, by: UUID, findings: ExpertFindings, at: datetime, institute: dict[str, str] | None = None
+    ) -> None:
         """File the experts' conclusion once every expert has given an opinion.
 
         A filed conclusion cannot be edited. Filing the same conclusion again changes nothing.
@@ -159,9 +163,11 @@ class ExpertExamination(Aggregate):
             raise UnresolvedConflictsOfInterest(experts=conflicted)
         if missing := [e for e in self.experts if e not in self.opinions]:
             raise ExpertOpinionsMissing(experts=missing)
-        self._apply_conclusion_submitted(by, findings, digest_of(self.build_conclusion_json(findings)), at)
+        self._apply_conclusion_submitted(by, findings, digest_of(self.build_conclusion_json(findings)), at, institute)
 
-    def correct_conclusion(self, by: UUID, findings: ExpertFindings, reason: str, at: datetime) -> None:
+    def correct_conclusion(
+        self, by: UUID, findings: ExpertFindings, reason: str, at: datetime, institute: dict[str, str] | None = None
+    ) -> None:
         """File a corrected version of the conclusion. Unchanged findings create no new version."""
         self._require_lead_expert(by)
         self._validate_findings(findings)
@@ -170,7 +176,9 @@ class ExpertExamination(Aggregate):
         newest = self.conclusions[-1]
         if newest.findings != findings:
             conclusion_text = self.build_conclusion_json(findings, newest.digest, reason)
-            self._apply_conclusion_corrected(by, findings, digest_of(conclusion_text), newest.digest, reason, at)
+            self._apply_conclusion_corrected(
+                by, findings, digest_of(conclusion_text), newest.digest, reason, at, institute
+            )
 
     def require_may_draft(self, expert: UUID, *, is_conclusion: bool) -> None:
         self._require_expert_without_conflict(expert)
@@ -249,17 +257,34 @@ class ExpertExamination(Aggregate):
         self._record_last_activity_time(at)
 
     @event(ConclusionSubmitted)
-    def _apply_conclusion_submitted(self, by: UUID, findings: ExpertFindings, digest: str, at: datetime) -> None:
-        self.conclusions.append(ExpertConclusion(number=1, digest=digest, findings=findings, at=at))
+    def _apply_conclusion_submitted(
+        self, by: UUID, findings: ExpertFindings, digest: str, at: datetime, institute: dict[str, str] | None = None
+    ) -> None:
+        self.conclusions.append(
+            ExpertConclusion(number=1, digest=digest, findings=findings, at=at, institute=institute)
+        )
         self._record_last_activity_time(at)
 
     @event(ConclusionCorrected)
     def _apply_conclusion_corrected(
-        self, by: UUID, findings: ExpertFindings, digest: str, corrects: str, reason: str, at: datetime
+        self,
+        by: UUID,
+        findings: ExpertFindings,
+        digest: str,
+        corrects: str,
+        reason: str,
+        at: datetime,
+        institute: dict[str, str] | None = None,
     ) -> None:
         number = len(self.conclusions) + 1
         conclusion = ExpertConclusion(
-            number=number, digest=digest, findings=findings, at=at, corrects=corrects, reason=reason
+            number=number,
+            digest=digest,
+            findings=findings,
+            at=at,
+            corrects=corrects,
+            reason=reason,
+            institute=institute,
         )
         self.conclusions.append(conclusion)
         self._record_last_activity_time(at)

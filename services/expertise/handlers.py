@@ -16,7 +16,11 @@ from services.expertise.commands import (
     SubmitExpertFindings,
 )
 from services.expertise.conclusion import ExpertFindings, require_known_criteria
-from services.expertise.conclusion_documents import build_conclusion_location, build_signed_conclusion
+from services.expertise.conclusion_documents import (
+    build_conclusion_location,
+    build_signed_conclusion,
+    load_institute_name,
+)
 from services.expertise.domain import ExpertExamination
 from services.expertise.draft import DraftKind, ExpertDrafts
 from services.expertise.form_values import digest_form_values
@@ -129,7 +133,8 @@ async def file_conclusion(
     )
     if not examination.conclusions and command.version_seen not in (None, examination.version):
         raise OpinionsChanged
-    examination.file_conclusion(acting.account, _build_expert_findings(case, command), at)
+    institute = await load_institute_name(work, case)
+    examination.file_conclusion(acting.account, _build_expert_findings(case, command), at, institute)
     await _drop_draft(work, examination, acting.account, "conclusion")
     return await _sign_conclusion_and_save(work, issuer, case, examination, command.signature)
 
@@ -152,7 +157,7 @@ async def correct_conclusion(
         work, acting, application, Role.INSTITUTE_EXPERT, command
     )
     findings = _build_expert_findings(case, command)
-    examination.correct_conclusion(acting.account, findings, command.reason, at)
+    examination.correct_conclusion(acting.account, findings, command.reason, at, await load_institute_name(work, case))
     if command.must_differ and not examination.pending_events:
         raise ConclusionUnchanged
     return await _sign_conclusion_and_save(work, issuer, case, examination, command.signature)

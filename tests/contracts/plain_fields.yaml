@@ -60,6 +60,7 @@ The points that experts or members gave a project: >
   ExpertFindings.points ExpertiseConcluded.points ExpertiseCorrected.points
 
 Published rules, or an office's own settings: >
+  ExpertExamination.ConclusionCorrected.institute ExpertExamination.ConclusionSubmitted.institute
   ActPapersPublished.requisites ActPapersPublished.templates CalendarPublished.confirmed CalendarPublished.corrected
   CalendarAmended.calendar CalendarAmended.source
   CalendarPublished.release CalendarPublished.replaces CalendarPublished.rules CriterionPointRange.criterion

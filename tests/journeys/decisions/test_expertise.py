@@ -20,8 +20,12 @@ from reglament.demo.people import EXPERT_USERNAMES
 from reglament.examples.loading import load_example_case
 from services.expertise import conclusion_reading
 from services.expertise.draft import ExpertDrafts
+from shared.contracts.intake import ActPapersPublished
+from shared.contracts.personal import Personal, derive_provider_encryption_key_id
+from shared.documents.published import build_subject_id_for_legal_act
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from tests.browser.plain_page import PlainPage, read_text
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.erasure import erase_applicant, open_path
@@ -41,6 +45,7 @@ NEGATIVE_FINDINGS = {"recommended": False, "words": "Есептеулер қат
 LEAD, COLLEAGUE = EXPERT_USERNAMES
 LEAD_NAME, COLLEAGUE_NAME = "Лаура Бекова", "Виктор Цой"
 REGISTER = f"{INTAKE}/register/examinations"
+INSTITUTE_NAME = "QAZTECH"
 
 
 def expertise_path(case: StepwiseDriver, *more: str) -> str:
@@ -99,6 +104,22 @@ async def open_page(installation: Installation, reader: Client, path: str) -> Pl
     return page
 
 
+async def publish_requisites(installation: Installation, parties: Json) -> None:
+    subject = build_subject_id_for_legal_act("shymkent-2019")
+    provider = "shymkent-entrepreneurship"
+
+    async def publish(work: UnitOfWork) -> str:
+        text = Personal(person=derive_provider_encryption_key_id(provider), text=json.dumps(parties))
+        await work.load_stream_version_before_append(subject)
+        await work.load_person_keys([text.person])
+        published = ActPapersPublished(happened_at=work.now, templates={}, requisites={provider: text})
+        work.record_integration_event(subject, published)
+        return subject
+
+    await installation.system.nodes["intake"].execute_command(publish, SYSTEM_ACTOR)
+    await installation.wait_until_consistent(subject)
+
+
 async def find_register_row(case: StepwiseDriver, handle: str = "institute-head") -> Json | None:
     rows = (await (await case.stage.get_client(handle)).get(REGISTER, limit=200))["items"]
     return next((row for row in rows if row["id"] == case.application), None)
@@ -139,8 +160,14 @@ async def examined(installation: Installation, shared_examined_case: StepwiseDri
 
 @pytest.fixture(scope="module")
 async def convened(installation: Installation) -> StepwiseDriver:
-    """A case that has its conclusion and is on an agenda. Its tests only read it."""
+    """A case that has its conclusion and is on an agenda. Its tests only read it.
+
+    The requisites name the institute only while the conclusion is filed.
+    """
+    name = dict.fromkeys(("kk", "ru", "en"), INSTITUTE_NAME)
+    await publish_requisites(installation, {"national-institute": {"name": name}})
     case = await play_until_concluded(installation)
+    await publish_requisites(installation, {})
     assert [o["step"] for o in case.state["open"]] == ["convene"]
     await case.play_until("convene")
     for subject in (case.application, case.sitting):
@@ -386,6 +413,12 @@ class TestFiledConclusion:
         code = re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", text)[0]
         by_code = await installation.http.post(f"{EXPERTISE}/papers/codes/downloads", json={"code": code})
         assert extract_pdf_text(by_code.content) == text
+
+    async def test_letterhead_keeps_the_institutes_name_at_signing(self, convened: StepwiseDriver) -> None:
+        head = await convened.stage.get_client("head")
+        for paper in ("paper", "copy/paper"):
+            _, pdf = await head.file(f"{EXPERTISE}/applications/{convened.application}/conclusions/1/{paper}")
+            assert INSTITUTE_NAME in extract_pdf_text(pdf)
 
     async def test_applicant_cannot_read_the_conclusion_before_the_decision(self, convened: StepwiseDriver) -> None:
         applicant, path = await convened.get_applicant_client(), f"{EXPERTISE}/applications/{convened.application}"
