@@ -928,6 +928,7 @@ class DecidingBodyResponse(TypedDict):
     provider_title: TrilingualName | None
     seats: list[MembershipPeriodResponse]
     today: DecidingBodyMembership
+    minimum_members: int
     version: int
 
 
@@ -2271,6 +2272,7 @@ class ProcedureListItem(TypedDict):
     interval: LegalActValidityPeriod
     in_force: bool
     calls: list[CallForApplicationsResponse] | None
+    last_call_closed: str | None
 
 
 @final
@@ -2822,6 +2824,7 @@ class DraftApplicationResponse(TypedDict):
     complete: bool
     opens: str | None
     closes: str | None
+    outside_call: bool
 
 
 @final
@@ -3536,6 +3539,7 @@ class ProcedureDetailsResponse(TypedDict):
     interval: LegalActValidityPeriod
     in_force: bool
     calls: list[CallForApplicationsResponse] | None
+    last_call_closed: str | None
     documents: list[ProcedureDocumentResponse]
     fields: dict[str, DisplayNameWithHint]
     steps: list[UpcomingProcedureActionResponse]

@@ -69,6 +69,14 @@ guide-ask:
   kk: Қажетті соманы өтініште өзіңіз көрсетесіз. Регламентте оның шегі белгіленбеген.
   ru: Нужную сумму вы указываете в заявлении. Регламент не устанавливает для неё предела.
   en: You state the sum that you need in the application. The regulation sets no ceiling for it.
+guide-call-closed:
+  kk: "Өтініш қабылдау аяқталды: {0}. Жаңа қабылдау әлі жарияланған жоқ."
+  ru: "Приём заявлений закончился {0}. Новый пока не объявлен."
+  en: "The call for applications closed on {0}. No new one is announced yet."
+guide-ask-calculated:
+  kk: Қажетті соманы өтініште өзіңіз көрсетесіз. Регламентте оның шегі белгіленген, ол сіздің өтінішіңіз бойынша есептеледі.
+  ru: Нужную сумму вы указываете в заявлении. Регламент устанавливает для неё предел, который рассчитывается по вашему заявлению.
+  en: You state the sum that you need in the application. The regulation sets a ceiling, which is calculated for your application.
 guide-ask-up-to:
   kk: "Қажетті соманы өтініште өзіңіз көрсетесіз, ең көбі {0}."
   ru: "Нужную сумму вы указываете в заявлении, но не больше {0}."

@@ -30,4 +30,5 @@ the-most: {kk: "бұл қағидада рұқсат етілген ең үлк�
 ceiling-tenge: {kk: "Ең көбі {most} теңге.", ru: "Не больше {most} тенге.", en: "At most {most} tenge."}
 ceiling-both: {kk: "Ең көбі {most} теңге ({count} АЕК).", ru: "Не больше {most} тенге ({count} МРП).", en: "At most {most} tenge ({count} MCI)."}
 ceiling-mci: {kk: "Ең көбі {count} АЕК.", ru: "Не больше {count} МРП.", en: "At most {count} MCI."}
+ceiling-calculated: {kk: "Соманың шегі өтініш бойынша есептеледі.", ru: "Предел суммы рассчитывается по заявлению.", en: "The sum's ceiling is calculated from the application."}
 proposed-sum: {kk: "{sum} теңге беру ұсынылады", ru: "Предлагается выделить {sum} тенге", en: "It is proposed to grant {sum} tenge"}

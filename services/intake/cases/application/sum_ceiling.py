@@ -53,8 +53,6 @@ async def add_maximum_sum_hint_to_forms(
     if (asks := edition.procedure.asks) is None:
         return list(offers)
     most = find_amount_in_tenge(await _create_calculator(work, edition, {}, at), asks)
-    if most is None and not asks.mci:  # It depends on the answers.
-        return list(offers)
     hint = _describe_maximum_requested_sum(asks, most, language)
     return [_add_hint_to_amount_field(offer, hint) if _asks_for_amount(offer) else offer for offer in offers]
 
@@ -64,6 +62,8 @@ def _asks_for_amount(offer: CandidateCommand) -> bool:
 
 
 def _describe_maximum_requested_sum(asks: RequestedSumCeiling, most: Decimal | None, language: Language) -> str:
+    if most is None and not asks.mci:  # It depends on the answers.
+        return load_display_names("giving")["ceiling-calculated"].render(language, {})
     code = "ceiling-mci" if most is None else "ceiling-both" if asks.mci else "ceiling-tenge"
     params = {"count": f"{(asks.mci or Decimal()).normalize():f}", "most": format_money(str(most or 0))}
     if language != "en":

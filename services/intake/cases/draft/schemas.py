@@ -76,6 +76,7 @@ class DraftApplicationResponse(DraftApplicationListItem):
     complete: bool
     opens: AwareDatetime | None = Field(description="When the next call for applications opens, if none is open now")
     closes: AwareDatetime | None = Field(description="When the open call closes")
+    outside_call: bool = Field(description="The procedure accepts applications only during calls, and none is open")
 
 
 def build_draft_summary(draft: LoadedDraftApplication, language: Language) -> DraftApplicationListItem:
@@ -111,6 +112,7 @@ def build_draft_response(
         complete=not missing,
         opens=local_time_to_instant(next_call.opens, zone) if next_call and not open_call else None,
         closes=local_time_to_instant(open_call.closes, zone) if open_call else None,
+        outside_call=draft.edition.procedure.calls is not None and open_call is None,
     )
 
 

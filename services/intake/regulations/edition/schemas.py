@@ -52,6 +52,7 @@ class ProcedureListItem(BaseModel):
     calls: list[CallForApplicationsResponse] | None = Field(
         None, description="Open and future calls; null if applications are accepted on any day"
     )
+    last_call_closed: datetime | None = Field(None, description="When the latest of the past calls closed")
 
 
 @published_as("Paper")
@@ -121,7 +122,14 @@ def _build_procedure_summary_fields(published: PublishedEdition, day: date, now:
         "interval": act.in_force,
         "in_force": act.in_force.includes_day(day),
         "calls": _list_open_and_future_application_periods(published.edition, now),
+        "last_call_closed": _find_last_closing_time(published.edition, now),
     }
+
+
+def _find_last_closing_time(edition: RegulationEdition, now: datetime) -> datetime | None:
+    calls = edition.procedure.calls.announced if edition.procedure.calls else ()
+    closing_times = (local_time_to_instant(call.closes, edition.act.zone) for call in calls)
+    return max((closes for closes in closing_times if closes <= now), default=None)
 
 
 def _list_open_and_future_application_periods(
