@@ -29,6 +29,7 @@ HEALTHY_SYSTEM_RESPONSES = {
     "late": {"late": []},
     "acts": [],
     "posts": [],
+    "offices": [],
     "bodies": [],
     "commands": [],
     "policies": [],

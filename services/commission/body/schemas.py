@@ -34,11 +34,12 @@ class DecidingBodyResponse(BaseModel):
     provider_title: TrilingualName | None
     seats: list[MembershipPeriodResponse]
     today: DecidingBodyMembership
+    minimum_members: int = Field(description="How many members it needs to convene, under the provider's policies")
     version: int
 
 
 def build_deciding_body_response(
-    body: DecidingBody, today: date, titles: DecidingBodyTitles | None
+    body: DecidingBody, today: date, titles: DecidingBodyTitles | None, minimum_members: int
 ) -> DecidingBodyResponse:
     names = {account: name.text for account, name in body.names.items()}
     return DecidingBodyResponse(
@@ -54,5 +55,6 @@ def build_deciding_body_response(
             for t in body.tenures
         ],
         today=body.get_membership_on_day(today),
+        minimum_members=minimum_members,
         version=body.version,
     )

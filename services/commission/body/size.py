@@ -23,6 +23,20 @@ async def require_minimum_member_count(
             raise BodyTooSmall(members=len(composition.members), minimum=rule.members, paragraph=rule.paragraph)
 
 
+async def load_minimum_member_count(work: UnitOfWork, body: DecidingBody) -> int:
+    """Return how many members the body needs to hear new cases of all its procedures."""
+    if not await is_separate_duties_policy_on(work, body.provider):
+        return 1
+    latest = {e.code: e.procedure for e in await load_regulation_edition_contents(work.store, work.now)}
+    return max(
+        (p.deciding_body.minimum_size_rule.members for p in latest.values() if _is_decided_by(p, body)), default=1
+    )
+
+
+def _is_decided_by(procedure: Procedure, body: DecidingBody) -> bool:
+    return procedure.body is not None and (procedure.body.kind, procedure.provider.code) == (body.kind, body.provider)
+
+
 def list_current_and_future_memberships(body: DecidingBody, day: date) -> dict[date, DecidingBodyMembership]:
     """Return who sits on the commission or council on this day, and on each later day on which a member leaves."""
     days = {day, *(tenure.until for tenure in body.tenures if tenure.until and tenure.until > day)}
@@ -40,7 +54,7 @@ async def require_enough_members_after_removal(
     procedures = [
         procedure
         for procedure in (e.procedure for e in await load_regulation_edition_contents(work.store, work.now))
-        if procedure.body and (procedure.body.kind, procedure.provider.code) == (body.kind, body.provider)
+        if _is_decided_by(procedure, body)
     ]
     for day, earlier in before.items():
         satisfied = [p for p in procedures if len(earlier.members) >= p.deciding_body.minimum_size_rule.members]

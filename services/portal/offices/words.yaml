@@ -532,6 +532,12 @@ choose-act: {kk: "Регламентті таңдау", ru: "Выбрать ре
 figure-missing: {kk: "{0} жылға көрсеткіш енгізілмеген", ru: "Не внесён показатель на {0} год", en: "A figure for {0} is missing"}
 figure-missing-from: {kk: "{0} басталатын тоқсанға көрсеткіш енгізілмеген", ru: "Не внесён показатель на квартал с {0}", en: "A figure for the quarter from {0} is missing"}
 figure-missing-how: {kk: "Онсыз сол жылы есеп жүргізілмейді.", ru: "Без него расчёты за этот год невозможны.", en: "Without it, no amounts can be calculated for that year."}
+address-missing: {kk: "Мекенжай көрсетілмеген", ru: "Не указан адрес", en: "No address is entered"}
+address-missing-how: {kk: "Өтініш берушілер қайда бару керегін көрмейді.", ru: "Заявители не видят, куда обращаться.", en: "Applicants cannot see where to go."}
+too-few-members:
+  kk: "Отырыс шақыру үшін кемінде {0} мүше керек, қазір бары: {1}."
+  ru: "Чтобы созвать заседание, членов должно быть не меньше {0}, а сейчас их {1}."
+  en: "To convene a sitting, the number of members must be at least {0}. It is now {1}."
 call-missing: {kk: "Өтініш қабылдау жарияланбаған", ru: "Приём заявлений не объявлен", en: "No call is announced"}
 people-missing-elsewhere: {kk: "Адам қажет басқа орындар: {0}", ru: "Других мест, где нужны люди: {0}", en: "Other offices with unfilled roles: {0}"}
 and-so-many: {kk: "Тағы: {0}", ru: "И ещё: {0}", en: "And {0} more"}

@@ -5,6 +5,7 @@ from typing import Any
 import pytest
 
 from shared.identity.roles import AccountRoleGrant, Role
+from tests.journeys.erasure import open_path
 from tests.journeys.filing import (
     COMMISSION,
     CONVENED_AT,
@@ -130,8 +131,10 @@ async def test_body_convenes_and_shrinks_only_with_three_members(installation: I
     await installation.set_clock(CONVENED_AT)
     async with separate_duties(installation, KARAGANDA):
         await installation.send_refused("executor", f"{COMMISSION}/sittings", agenda, **TOO_SMALL)
+        assert "at least 3" in (await open_path(installation, installation.operator, f"/bodies/{body}?lang=en")).text
         await installation.send_ok(installation.operator, f"{path}/appointments", {**member, "since": "2019-01-01"})
         await installation.send_ok("executor", f"{COMMISSION}/sittings", agenda)
         relief = {**member, "until": "2019-12-01"}
         await installation.send_refused(installation.operator, f"{path}/reliefs", relief, **TOO_SMALL)
     await installation.send_ok(installation.operator, f"{path}/reliefs", relief)
+    assert (await installation.operator.get(path))["minimum_members"] == 1

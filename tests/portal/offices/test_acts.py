@@ -9,6 +9,7 @@ from tests.portal.stubs import HEALTHY_SYSTEM_RESPONSES, NAMES, fake_token, oper
 PROCEDURE = {
     "code": "abai-2027/ideas",
     "short": NAMES,
+    "provider": "abai",
     "provider_title": NAMES,
     "interval": {"since": "2027-02-01", "until": None},
     "in_force": True,
@@ -96,6 +97,13 @@ async def test_system_page_lists_an_act_that_is_not_yet_in_force():
     text = (await visitor.get("/system", headers=RUSSIAN)).text
     assert ("Приём заявлений не объявлен" in text, "вступит в силу: 1 февраля" in text) == (True, True)
     assert "Выбрать регламент" not in text
+
+
+async def test_system_page_names_a_working_provider_without_an_address():
+    offices = [{"office": code, "title": code, "address": None} for code in ("abai", "former")]
+    visitor, _ = operator_browser(**HEALTHY_SYSTEM_RESPONSES | {"acts": [ACT | {"figures": []}], "offices": offices})
+    text = (await visitor.get("/system")).text
+    assert ("/offices/abai" in text, "/offices/former" in text) == (True, False)
 
 
 async def test_catalogue_moves_expired_services_to_the_archive_but_not_upcoming_ones():

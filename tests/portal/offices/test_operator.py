@@ -86,19 +86,21 @@ def test_role_held_without_an_account_is_vacant_once_the_appointment_ends():
     assert find_roles_with_no_user(posts, bodies, "2026-12-02")
 
 
-def test_body_is_incomplete_without_a_chair_a_secretary_or_members():
-    complete = {"chair": "a", "secretary": "b", "members": ["a"]}
-    bodies = [{"today": complete | gap} for gap in ({}, {"chair": None}, {"secretary": None}, {"members": []})]
+def test_body_is_incomplete_without_a_chair_a_secretary_or_enough_members():
+    complete = {"chair": "a", "secretary": "b", "members": ["a", "c"]}
+    gaps = ({}, {"chair": None}, {"secretary": None}, {"members": ["a"]})
+    bodies = [{"today": complete | gap, "minimum_members": 2} for gap in gaps]
     assert find_understaffed_commissions(bodies) == bodies[1:]
 
 
 @pytest.mark.parametrize("until", [None, "2028-01-01"])
 def test_body_appointed_in_advance_needs_nobody_until_its_act_is_in_force(until):
-    seats = [{"seat": seat, "since": "2027-01-01", "until": until} for seat in ("chair", "secretary")]
+    seats = [{"seat": seat, "account": seat, "since": "2027-01-01", "until": until} for seat in ("chair", "secretary")]
     ending_too_soon = [seat | {"until": "2027-02-01"} for seat in seats]
     procedure = {"provider": "town", "interval": {"since": "2027-02-01"}}
-    appointed = {"provider": "town", "today": {"chair": None}, "seats": seats}
+    appointed = {"provider": "town", "today": {"chair": None}, "seats": seats, "minimum_members": 1}
     bodies = [appointed, appointed | {"seats": seats[:1]}, appointed | {"seats": ending_too_soon}]
+    bodies.append(appointed | {"minimum_members": 2})
     assert find_commissions_that_need_appointments(bodies, [procedure | {"in_force": False}]) == bodies[1:]
     assert find_commissions_that_need_appointments(bodies, [procedure | {"in_force": True}]) == bodies
 
@@ -109,6 +111,7 @@ async def test_member_who_leaves_later_is_not_yet_a_former_member():
         for name, until in (("Asel", "2026-12-02"), ("Bolat", "2026-12-01"), ("Dana", "2026-01-01"))
     ]
     body = {"kind": "council", "provider": "town", "title": None, "provider_title": None, "seats": seats}
+    body |= {"today": {"members": ["Asel"]}, "minimum_members": 1}
     api, _ = stub_api(commands=[], **{ACCOUNT: JSONResponse(body, headers={"Reglament-Now": "2026-12-01T10:00:00Z"})})
     browser = portal_browser(api, session=fake_token(role="operator"))
     page = await browser.get(f"/bodies/{ACCOUNT}", headers={"Accept-Language": "en"})

@@ -27,7 +27,11 @@ def find_understaffed_commissions(all_bodies: list[DecidingBodyResponse]) -> lis
     """Return the commissions and councils that cannot hold a sitting, because they lack a chair, a secretary or
     members.
     """
-    return [b for b in all_bodies if not (b["today"]["chair"] and b["today"]["secretary"] and b["today"]["members"])]
+    return [
+        b
+        for b in all_bodies
+        if not (b["today"]["chair"] and b["today"]["secretary"] and len(b["today"]["members"]) >= b["minimum_members"])
+    ]
 
 
 def find_commissions_that_need_appointments(
@@ -40,14 +44,14 @@ def find_commissions_that_need_appointments(
 
 
 def _is_appointed_in_advance(body: DecidingBodyResponse, procedures: list[ProcedureListItem]) -> bool:
-    """Return whether the provider's first act has yet to take effect, and a chair and a secretary will serve under it."""
+    """Return whether the provider's first act has yet to take effect, and the body will be complete under it."""
     of_provider = [procedure for procedure in procedures if procedure["provider"] == body["provider"]]
     if any(procedure["in_force"] for procedure in of_provider):
         return False
     first_day = min((procedure["interval"]["since"] for procedure in of_provider), default=date.max.isoformat())
-    return {"chair", "secretary"} <= {
-        seat["seat"] for seat in body["seats"] if is_seat_held_on_or_after(seat, first_day)
-    }
+    held = [seat for seat in body["seats"] if is_seat_held_on_or_after(seat, first_day)]
+    members = {seat["account"] for seat in held if seat["seat"] != "secretary"}
+    return {"chair", "secretary"} <= {seat["seat"] for seat in held} and len(members) >= body["minimum_members"]
 
 
 def is_seat_held_on_or_after(seat: MembershipPeriodResponse, day: str) -> bool:

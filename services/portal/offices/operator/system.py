@@ -58,12 +58,13 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
 
 async def _fetch_setup(visit: PortalRequestContext) -> dict[str, object]:
     """Return the template variables for the acts in force and for what still has to be set up."""
-    acts, posts, bodies, to_form, budgets = await asyncio.gather(
+    acts, posts, bodies, to_form, budgets, offices = await asyncio.gather(
         none_if_service_down(visit.api.read("/api/intake/v1/acts")),
         none_if_service_down(visit.api.read("/api/intake/v1/posts")),
         none_if_service_down(visit.api.read("/api/commission/v1/bodies")),
         none_if_service_down(visit.api.read("/api/commission/v1/bodies/commands")),
         none_if_service_down(visit.api.read("/api/commission/v1/budgets")),
+        none_if_service_down(visit.api.read("/api/intake/v1/offices")),
     )
     acts, bodies, formatter = acts or [], bodies or [], PageFormatter(visit.language, visit.api.now, {})
     current = [p for act in acts for p in act["procedures"] if p["in_force"] or formatter.is_not_yet_in_force(p)]
@@ -75,6 +76,7 @@ async def _fetch_setup(visit: PortalRequestContext) -> dict[str, object]:
         for this_year in provider["years"][:1]
         if provider["grants_this_year"] and not this_year["is_set"] and this_year["year"] != new_year
     ]
+    providers = {procedure["provider"] for procedure in current}
     missing_setup = {
         "budgets": [provider for provider in unfunded if provider["is_required"]],
         "figures": [
@@ -86,6 +88,9 @@ async def _fetch_setup(visit: PortalRequestContext) -> dict[str, object]:
         "vacant": find_roles_with_no_user(posts or [], bodies, visit.api.today),
         "to_form": to_form or [],
         "incomplete": find_commissions_that_need_appointments(bodies, current),
+        "without_address": [
+            office for office in offices or () if office["office"] in providers and not office["address"]
+        ],
     }
     unlimited = [provider for provider in unfunded if not provider["is_required"]]
     return {
