@@ -113,6 +113,8 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
         return await _send_form(visit, offer, fields, submitted, back)
     except ApiError as error:
         problem = _point_to_overlong_texts(visit, error, fields, submitted)
+    if offer["name"] == "register":
+        _name_documents_of_empty_package(visit, problem, fields)
     dry_run = _get_dry_run_mode(visit)
     if dry_run == DRY_RUN_MODE_BY_QUERY_PARAMETER["check"]:
         attach_errors_to_fields(fields, visit.describe_error(problem))
@@ -245,6 +247,14 @@ def _point_to_overlong_texts(
         for field, length in overlong
     ]
     return ApiError(422, {**error.details, "errors": errors}) if errors else error
+
+
+def _name_documents_of_empty_package(visit: PortalRequestContext, error: ApiError, fields: list[FormField]) -> None:
+    """The API's schema refuses an empty list before any rule runs, so that error has no code and names no document."""
+    needed = [option["title"] for f in fields if f.name == "documents" for option in f.options if option.get("needed")]
+    for fault in error.details.get("errors") or ():
+        if needed and fault["pointer"] == "/documents" and not fault.get("code"):
+            fault["what"] = visit.translate("documents-missing").format("; ".join(needed))
 
 
 async def _render_turn_away_form(

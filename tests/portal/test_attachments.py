@@ -4,9 +4,11 @@ import json
 import re
 
 import httpx
+import pytest
+from starlette.responses import JSONResponse
 
 from services.portal.form_signing import FormSigner
-from tests.portal.stubs import fake_token, portal_browser
+from tests.portal.stubs import fake_token, portal_browser, stub_api
 
 PATH = "/services/act/one/register"
 
@@ -72,3 +74,19 @@ async def test_file_stays_marked_for_removal_when_another_file_is_refused():
     removal = json.dumps({"code": "card", "digest": "old"})
     page = await build_browser([]).post(PATH, data=build_form() | {"removed_files": removal}, files=choose("bad"))
     assert f"value='{removal}' checked" in page.text
+
+
+@pytest.mark.parametrize(
+    "errors",
+    [
+        [{"what": "The list is too short"}],
+        [{"what": "Missing: Card", "code": "missing-documents"}, {"what": "Compare", "code": "originals-not-compared"}],
+    ],
+)
+async def test_error_names_the_missing_document(errors: list[dict[str, str]]) -> None:
+    problem = {"title": "Invalid", "errors": [error | {"pointer": "/documents"} for error in errors]}
+    refused = JSONResponse(problem, 422, media_type="application/problem+json")
+    api, _ = stub_api(register=refused, commands=[], one={"short": "Grant", "act": {}})
+    form = build_form(items={"oneOf": [{"const": "card", "title": "Card", "needed": True}]})
+    page = await portal_browser(api, session=fake_token(), lang="en").post(PATH, data=form)
+    assert "Missing: Card" in page.text
