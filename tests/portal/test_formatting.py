@@ -2,7 +2,8 @@
 
 import pytest
 
-from services.portal.formatting import PageFormatter, group_digits
+from services.portal.formatting import CLOSING_TIME, PageFormatter, group_digits
+from shared.calendar.rules import load_all_calendar_rules
 
 WORDS = {"today": "сегодня", "tomorrow": "завтра", "yesterday": "вчера"}
 
@@ -32,3 +33,8 @@ def test_year_turns_at_midnight_in_kazakhstan():
 )
 def test_input_groups_the_digits_of_a_sum(amount, shown):
     assert group_digits(amount) == shown
+
+
+def test_closing_time_is_the_national_calendars():
+    """The portal may not import the calendar, so it keeps a copy."""
+    assert {f"{rules.working_time.hours[1]:%H:%M}" for rules in load_all_calendar_rules().values()} == {CLOSING_TIME}

@@ -39,6 +39,8 @@ async def payments_page(visit: PortalRequestContext) -> Response:
     if part == "pay-lists":
         found = await read("/api/commission/v1/payments/{provider}", provider=provider)
         return visit.render_page("payments/pay_lists.html", found=found)
+    if part and part not in (await read("/api/commission/v1/payments/{provider}", provider=provider))["counts"]:
+        return visit.redirect(visit.request.url.path)
     entitlements: Final = "/api/commission/v1/payments/{provider}/entitlements"
     response, rows, commands, queue = await asyncio.gather(
         visit.api.send_request("GET", path, {"Accept": JSON_MEDIA_TYPE}, params={"after": after} if after else None),

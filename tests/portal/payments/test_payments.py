@@ -25,6 +25,12 @@ async def test_outdated_sum_is_left_out_and_the_page_reloads_with_its_token(is_b
     assert page.headers.get("Refresh") == ("2; url=?after=commission%3Acase%407" if is_behind else None)
 
 
+async def test_unknown_tab_leads_to_the_first_one() -> None:
+    api, _ = stub_api(district=PAYMENTS, entitlements=422, commands=[])
+    page = await portal_browser(api, session=fake_token(role="executor")).get("/payments/district?part=old")
+    assert page.headers.get("location") == "/payments/district"
+
+
 async def test_contract_that_awaits_restoration_shows_no_debt_to_collect() -> None:
     contract = {"application": "1", "number": "A/1", "task": "owed", "due": "0.00", "owed": "500.00"}
     contracts = {"items": [contract | {"disputed": True, "awaits_restoration": True}], "next": None}

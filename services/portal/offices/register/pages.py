@@ -90,6 +90,7 @@ async def printed_register_page(visit: PortalRequestContext) -> Response:
     return await asyncio.to_thread(  # Thousands of rows take long enough to hold up other requests.
         visit.render_page,
         "offices/register/print.html",
+        is_printout=True,
         rows=rows,
         granted=sum(Decimal(row["sum"] or 0) for row in rows),
         sought=search_text,
