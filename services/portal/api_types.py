@@ -941,6 +941,7 @@ class DecidingBodyResponse(TypedDict):
     provider_title: TrilingualName | None
     seats: list[MembershipPeriodResponse]
     today: DecidingBodyMembership
+    minimum_members: int
     version: int
 
 
@@ -2286,6 +2287,7 @@ class ProcedureListItem(TypedDict):
     interval: LegalActValidityPeriod
     in_force: bool
     calls: list[CallForApplicationsResponse] | None
+    last_call_closed: str | None
 
 
 @final
@@ -2837,6 +2839,7 @@ class DraftApplicationResponse(TypedDict):
     complete: bool
     opens: str | None
     closes: str | None
+    outside_call: bool
 
 
 @final
@@ -3551,6 +3554,7 @@ class ProcedureDetailsResponse(TypedDict):
     interval: LegalActValidityPeriod
     in_force: bool
     calls: list[CallForApplicationsResponse] | None
+    last_call_closed: str | None
     documents: list[ProcedureDocumentResponse]
     fields: dict[str, DisplayNameWithHint]
     steps: list[UpcomingProcedureActionResponse]
