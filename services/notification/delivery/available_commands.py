@@ -32,6 +32,6 @@ def list_hand_over_commands(case: Case, now: datetime, language: Language) -> It
             item=str(notice.id),
             choices={"way": {way: get_display_name_for_code("notice-ways", way, language) for way in ways}},
             present_values={"on": case.calendar.to_local_date(day).isoformat()},
-            example={"way": "in-person", "on": None, "note": "Example"},
+            example={"way": "in-person", "on": None, "note": "Example", "is_correction": True},
             summary_values={"notice": get_display_name_for_code("notices", notice.kind, language)},
         )
