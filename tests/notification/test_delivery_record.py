@@ -48,7 +48,9 @@ def record(story, notice, *outcomes):
         ([], None, "10 18:30", None),
         (["email-refused 05", "sms-accepted 05"], None, "10 18:30", None),
         (["cabinet 05"], "cabinet", "10 18:30", "11 09:00"),
-        (["email 05", "post 10"], "email", "10 18:30", "11 09:00"),
+        (["email 05", "sms 10"], "email", "10 18:30", "11 09:00"),
+        (["email 05", "post 10"], "post", "12 18:30", "13 09:00"),
+        (["not-found 06", "sms 10"], "sms", "11 18:30", "13 09:00"),
         (["sms 06"], "sms", "10 18:30", "12 09:00"),
         (["post 10"], "post", "12 18:30", "13 09:00"),
         (["refused 06"], "refused", "11 18:30", "12 09:00"),
@@ -99,6 +101,11 @@ def test_e_mail_does_not_deliver_a_question_but_the_letter_prints_it():
     [notice] = list_undelivered_notices(story.case)
     letter = build_letter(story.case, notice, specimen=False).values["text"]["ru"]
     assert all(part in letter for part in ("Скан {оқылмайды}", "Документ: ", "пришлите документ ещё раз"))
+    story.bring_to_decision().grant()
+    assert (list_undelivered_notices(story.case), build_application_state(story.case)["next_step"]["action"]) == (
+        [],
+        "pay",
+    )
 
 
 def stop(story, is_death):

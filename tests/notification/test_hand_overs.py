@@ -1,13 +1,15 @@
 """The list of notices to hand over and its command. The notices are dated Tuesday 26 November and Monday 9 December 2019."""
 
 from pathlib import Path
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import asyncpg
 import pytest
 
 from services.notification import main
 from services.notification.cabinet.documents import build_notice_document, list_notice_ids
+from services.notification.mail.notices import compose_email_to_applicant
+from services.notification.settings import MailSettings
 from shared.contracts.intake import CabinetAccessChanged
 from shared.identity.roles import Role
 from tests.notification.story import utc
@@ -82,11 +84,17 @@ async def test_silent_mail_server_makes_a_task_the_next_morning(harness, story, 
     assert await clerk.list_kinds() == ["decision"]
 
 
-async def test_applicant_on_paper_who_can_log_in_is_told_in_the_cabinet(story, clerk):
-    access = CabinetAccessChanged(happened_at=utc(11, 25, 6), counter_scope=None)
-    await story.deliver(story._build_row("intake", str(story.account), 1, access, await story.keys()))
-    await story.refuse()
-    assert ((await clerk.read_last_delivery())["way"], await clerk.list_kinds()) == ("cabinet", [])
+@pytest.mark.parametrize(("is_opened_first", "way"), [(True, "cabinet"), (False, None)])
+async def test_only_a_cabinet_that_is_already_open_delivers(harness, story, clerk, is_opened_first, way):
+    async def open_cabinet():
+        access = CabinetAccessChanged(happened_at=utc(11, 25, 6), counter_scope=None)
+        await story.deliver(story._build_row("intake", str(story.account), 1, access, await story.keys()))
+
+    for act in (open_cabinet, story.refuse) if is_opened_first else (story.refuse, open_cabinet):
+        await act()
+        await harness.wait_until_idle()
+    await story.correct_registration("applicant.name", "Алия")  # Any event repeats the reaction.
+    assert ((await clerk.read_last_delivery())["way"], await clerk.list_kinds()) == (way, [] if way else ["decision"])
 
 
 async def test_upgrade_makes_no_task_of_an_ended_case(postgres, harness, story, clerk):
@@ -100,7 +108,7 @@ async def test_upgrade_makes_no_task_of_an_ended_case(postgres, harness, story, 
     assert ((await clerk.read_last_delivery())["state"], await clerk.list_kinds()) == ("not-recorded", [])
 
 
-async def test_winner_reads_the_same_next_step_everywhere(harness, story, clerk, smtp):
+async def test_winner_reads_the_same_next_step_everywhere(harness, story, clerk):
     """Ten working days from 9 December, over the holidays of the 16th and 17th, end on the 25th."""
     await harness.advance_to_approval(story)
     await story.draw_contract()
@@ -109,13 +117,16 @@ async def test_winner_reads_the_same_next_step_everywhere(harness, story, clerk,
     step = (await harness.cabinet_state(story))["next_step"]
     assert (step["turn"], step["title"], step["due"]) == ("applicant", "Sign the contract", "2019-12-25T18:30:00+06:00")
     case = await story.load_case("notification")
-    letter = build_notice_document(case, list_notice_ids(case)[-1], specimen=False).values["text"]["ru"]
+    letter = build_notice_document(case, list_notice_ids(case)[-1], specimen=False, signature={"name": "Clerk"}).values[
+        "text"
+    ]["ru"]
     paragraph = letter.split("\n\n")[-1]
     assert all(part in " ".join(paragraph.split()) for part in ("3 000 000", "25 декабря 2019", "канцелярии", "счёта"))
     assert await clerk.list_kinds() == ["invitation-to-sign"]
 
-    await run_mail_round(harness, smtp)
-    assert paragraph in smtp.accepted[0].get_content()
+    work, settings = await harness.node.begin_unit_of_work(), MailSettings(host="127.0.0.1")
+    mail = await compose_email_to_applicant(work, settings, story.subject, UUID(list_notice_ids(case)[-1]))
+    assert paragraph in mail.get_content()
     await story.sign_contract("applicant", 10)
     assert ((await harness.cabinet_state(story))["next_step"]["action"], await clerk.list_kinds()) == (
         "countersign",

@@ -73,7 +73,8 @@ def build_notice_document(
     # The letter's heading has the number, and a refusal prints each answer below its objection.
     params = {name: value for name, value in notice_message["params"].items() if name not in ("number", "answers")}
     outcome = _find_outcome_announced_to_applicant(case.events[UUID(event_id)])
-    turns = list_applicant_turns(case) if outcome == "granted" else ()
+    # Only a signed letter is stored. Any other would change its text as the case goes on.
+    turns = list_applicant_turns(case) if signature and outcome == "granted" else ()
     if signing := next((turn for turn in turns if turn.action == "sign-contract"), None):
         params["next_step"] = {language: describe_turn(case, signing, language) for language in LANGUAGES}
     printed = {**notice_message, "params": params}

@@ -382,7 +382,7 @@ def _build_message_about_commission_event(
             return _build_debt_message(case, body)
         case ResultIssued():
             registered = {"registered": ", ".join(body.numbers.values())} if body.numbers else {}
-            return f"result-{_get_main_result_document_code(body)}", {**build_decision_params(case, body), **registered}
+            return f"result-{get_main_result_document_code(body)}", {**build_decision_params(case, body), **registered}
     return None
 
 
@@ -463,7 +463,7 @@ def _build_contract_signing_params(case: Case, contract: ContractDrawn) -> Messa
     return {**params, "due": case.format_local_time(due)} if due else params
 
 
-def _get_main_result_document_code(body: ResultIssued) -> str:
+def get_main_result_document_code(body: ResultIssued) -> str:
     """Return the code of the main document that the applicant receives as the case's result, as opposed to its cover letter."""
     return next((paper for paper in body.papers if paper != "cover-letter"), "cover-letter")
 

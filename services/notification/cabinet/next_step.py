@@ -79,6 +79,8 @@ def describe_turn(case: Case, turn: ApplicantTurn, language: Language) -> str:
         sentences.append(
             texts["due"].render(language, {"day": format_day(local.date(), language), "time": f"{local:%H:%M}"})
         )
+        if case.registered.channel != "portal":
+            sentences.append(getattr(texts["counted-from-delivery"], language))
     sentences.append(getattr(texts[f"{turn.action}-how"], language))
     is_paid_by_contract = turn.action == "sign-contract" and pays_by_contract(case.procedure)
     if is_paid_by_contract and Decimal(amount := get_contract_sum(case) or "0"):

@@ -15,6 +15,7 @@ from shared.case.delivery.requests import (
 )
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.disputes.reduction import find_open_hearing_on_grant
+from shared.case.disputes.stops import is_stopped_for_good
 from shared.case.money.payment_details import find_payment_hold_reason
 from shared.case.money.payment_orders import find_latest_news_of_contract_money
 from shared.case.money.payment_status import calculate_payment_status, is_granted_in_kind
@@ -44,13 +45,23 @@ class ApplicantTurn(NamedTuple):
 
 def list_applicant_turns(case: Case) -> list[ApplicantTurn]:
     """Return what the applicant is asked to do now, the most important first."""
-    return [*_iter_turns_with_time_limit(case), *_iter_unanswered_questions(case), *_iter_account_requests(case)]
+    if case.is_erased or is_stopped_for_good(case):
+        return list(_iter_open_hearings(case))  # The decision still waits for its announcement's delivery.
+    return [
+        *_iter_open_hearings(case),
+        *_iter_turns_with_time_limit(case),
+        *_iter_unanswered_questions(case),
+        *_iter_account_requests(case),
+    ]
+
+
+def _iter_open_hearings(case: Case) -> Iterator[ApplicantTurn]:
+    for hearing in (find_open_hearing_on_grant(case), find_latest_hearing(case)):
+        if hearing and hearing.is_open and not hearing.has_reply:
+            yield ApplicantTurn("object", hearing.announcement.id, hearing.object_until)
 
 
 def _iter_turns_with_time_limit(case: Case) -> Iterator[ApplicantTurn]:
-    hearing = find_open_hearing_on_grant(case) or find_latest_hearing(case)
-    if hearing and hearing.is_open and not hearing.has_reply:
-        yield ApplicantTurn("object", hearing.announcement.id, hearing.object_until)
     if request := find_request_for_corrections(case):
         yield ApplicantTurn("correct-documents", request.notice, request.told_due)
     if request := find_request_for_documents(case):
@@ -60,11 +71,12 @@ def _iter_turns_with_time_limit(case: Case) -> Iterator[ApplicantTurn]:
 
 
 def _iter_unanswered_questions(case: Case) -> Iterator[ApplicantTurn]:
-    messages = list_case_messages(case)
-    requests = {body.document: event.id for event, body in messages}
+    messages, ended = list_case_messages(case), case.progress.ended
+    requests = {body.document: event.id for event, body in messages if not ended or event.at > ended.at}
     for document in list_documents_awaited_from_applicant(case):
-        yield ApplicantTurn("replace-document", requests.get(document))
-    if case.progress.custodian == "expertise" and not case.progress.ended:
+        if not ended or document in requests:
+            yield ApplicantTurn("replace-document", requests.get(document))
+    if case.progress.custodian == "expertise" and not ended:
         for event, body in reversed([pair for pair in messages if pair[1].with_expert]):
             if body.sender == "applicant":
                 break
@@ -72,7 +84,7 @@ def _iter_unanswered_questions(case: Case) -> Iterator[ApplicantTurn]:
 
 
 def _iter_account_requests(case: Case) -> Iterator[ApplicantTurn]:
-    if not case.progress.ended or case.is_erased:
+    if not case.progress.ended:
         return
     events = sorted(case.events.values(), key=lambda event: event.version, reverse=True)
     news = find_latest_news_of_contract_money(case)

@@ -75,7 +75,9 @@ async def list_notice_deliveries(
 
 
 @router.get(
-    "/applications/{application}/notices/{notice}/letter", summary="A notice as a letter to hand over", **PDF_ROUTE_OPTIONS
+    "/applications/{application}/notices/{notice}/letter",
+    summary="A notice as a letter to hand over",
+    **PDF_ROUTE_OPTIONS,
 )
 async def download_notice_letter(request: Request, application: UUID, notice: UUID, caller: CaseReader) -> Response:
     _, case = await _open_case(request, caller, application)

@@ -8,6 +8,7 @@ from typing import get_args
 from services.notification.delivery.handlers import record_hand_over
 from services.notification.delivery.notices import does_notice_matter, list_notices
 from shared.case.case import Case
+from shared.case.delivery.record import find_hand_over
 from shared.contracts.delivery import HandOverWay
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
@@ -16,22 +17,24 @@ from shared.web.available_commands.offer import CandidateCommand
 
 def list_hand_over_commands(case: Case, now: datetime, language: Language) -> Iterator[CandidateCommand]:
     for notice in [] if case.registered.channel == "portal" else list_notices(case):
-        delivery = notice.delivery
-        if (delivery and not delivery.record) or not does_notice_matter(case, notice):
+        delivery, record = notice.delivery, find_hand_over(case, notice.id)
+        if (delivery and delivery.way in ("cabinet", "reply")) or not does_notice_matter(case, notice):
             continue
-        path, day = {"application": case.application, "notice": notice.id}, delivery.at if delivery else now
-        offer = (
-            CandidateCommand("correct-hand-over", record_hand_over, path, required_fields=("on", "note"))
-            if delivery
-            else CandidateCommand("record-hand-over", record_hand_over, path, required_fields=("on",))
-        )
-        ways = (way for way in get_args(HandOverWay) if delivery or way != "retracted")
+        path = {"application": case.application, "notice": notice.id}
+        if record:
+            offer = CandidateCommand("correct-hand-over", record_hand_over, path)
+        elif delivery:
+            offer = CandidateCommand("correct-delivery", record_hand_over, path)
+        else:
+            offer = CandidateCommand("record-hand-over", record_hand_over, path)
+        ways = (way for way in get_args(HandOverWay) if record or way != "retracted")
         yield replace(
             offer,
             preset_fields={"is_correction": delivery is not None},
+            required_fields=("on", "note") if delivery else ("on",),
             item=str(notice.id),
             choices={"way": {way: get_display_name_for_code("notice-ways", way, language) for way in ways}},
-            present_values={"on": case.calendar.to_local_date(day).isoformat()},
+            present_values={"on": case.calendar.to_local_date(record.at if record else now).isoformat()},
             example={"way": "in-person", "on": None, "note": "Example", "is_correction": True},
             summary_values={"notice": get_display_name_for_code("notices", notice.kind, language)},
         )

@@ -9,7 +9,7 @@ from services.notification.delivery.notices import Notice, list_notices, list_un
 from shared.case.case import Case
 from shared.case.delivery.record import Delivery, find_hand_over
 from shared.case.loading import load_case
-from shared.case.people.notice_channels import find_start_of_online_access
+from shared.case.people.notice_channels import can_notify_applicant_online, find_start_of_online_access
 from shared.contracts.delivery import NoticeHandedOver, NoticeShown
 from shared.contracts.personal import Personal
 from shared.identity.roles import OFFICIAL_ROLES
@@ -19,6 +19,8 @@ from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 from shared.web.etag import require_expected_version
 from shared.web.hearing_routes import authorize_record_of_delivery
+
+IS_BEFORE_TRACKING_SQL = "select $1 <= since from delivery_tracking"
 
 router = CommandRouter(prefix="/api/notification/v1/applications/{application}", tags=["notices"])
 
@@ -62,9 +64,18 @@ def _is_repeated(case: Case, earlier: Delivery | None, command: RecordHandOver, 
 
 
 async def record_notices_shown_in_cabinet(work: UnitOfWork, case: Case) -> None:
-    """Whether a person can log in is not among a case's events, so it is recorded for each notice that needs it."""
+    """Whether a person can log in is not among a case's events, so it is recorded for each notice that needs it.
+
+    The result must not change when the reaction is repeated. So neither a cabinet that is opened after the notice counts,
+    nor a notice of an earlier release.
+    """
     notices = list_undelivered_notices(case)
-    if notices and (since := await find_start_of_online_access(work, case)):
-        for notice in notices:
+    if not (notices and await can_notify_applicant_online(work, case)):
+        return
+    rows = {row.id: row for row in await work.store.read_integration_events_for_subjects([case.subject])}
+    for notice in notices:
+        stored = rows.get(notice.trigger.id)
+        since = await find_start_of_online_access(work, case, before=stored)
+        if since and not (stored and await work.store.pool.fetchval(IS_BEFORE_TRACKING_SQL, stored.at)):
             shown = NoticeShown(happened_at=max(since, notice.trigger.at), message=notice.id)
             work.record_integration_event(case.subject, shown)

@@ -3,19 +3,23 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
+from decimal import Decimal
 from typing import Any, Literal
 from uuid import UUID
 
 from services.notification.cabinet.messages import build_messages_with_trigger_events
+from services.notification.cabinet.payments import describe_grant_payment
 from services.notification.cabinet.turns import list_applicant_turns
 from services.notification.deadline.benefit_end import calculate_reminder_period, find_end_of_standing_benefit
 from shared.case.case import Case
 from shared.case.delivery.record import Delivery, find_delivery
 from shared.case.disputes.complaint_period import is_notice_of_decision
-from shared.case.disputes.complaints import list_complaints
+from shared.case.disputes.complaints import is_overpayment_debt_disputed, list_complaints
 from shared.case.disputes.grievances import list_contestable_decisions
+from shared.case.disputes.stops import is_stopped_for_good
 from shared.case.events import CaseEvent
-from shared.contracts.commission import GrantStopped
+from shared.case.money.payment_status import calculate_payment_status, describe_debt
+from shared.case.money.recalculations import get_current_benefit
 from shared.contracts.conversation import MessagePosted
 from shared.contracts.recalculations import BenefitRecalculated
 
@@ -95,10 +99,12 @@ def list_undelivered_notices(case: Case) -> list[Notice]:
 
 def does_notice_matter(case: Case, notice: Notice) -> bool:
     """Return False once the request is answered or replaced, or the decision is undone or complained of."""
+    if is_stopped_for_good(case) and not notice.kind.endswith("-hearing"):
+        return False
     match notice.kind:
         case "decision" | "stop" | "reduction" | "revocation":
             contested = {complaint.registered.contested for complaint in list_complaints(case)}
-            return not _is_about_death(case, notice) and any(
+            return any(
                 notice.id in grievance.notices and grievance.contested not in contested
                 for grievance in list_contestable_decisions(case)
             )
@@ -106,15 +112,17 @@ def does_notice_matter(case: Case, notice: Notice) -> bool:
             return any(one is notice.trigger.body for complaint in list_complaints(case) for one in complaint.decisions)
         case "benefit-end":
             return find_end_of_standing_benefit(case) is not None
-        case "closure" | "debt":
+        case "debt":
+            return _is_debt_collected(case)
+        case "closure":
             return True
     return any(turn.notice == notice.id for turn in list_applicant_turns(case))
 
 
-def _is_about_death(case: Case, notice: Notice) -> bool:
-    body, gives = notice.trigger.body, case.procedure.gives
-    stops = gives.stops if gives else ()
-    return isinstance(body, GrantStopped) and any(stop.for_good and stop.code == body.ground for stop in stops)
+def _is_debt_collected(case: Case) -> bool:
+    gives = get_current_benefit(case)
+    debt = describe_debt(calculate_payment_status(case, gives)) if gives else describe_grant_payment(case) or {}
+    return bool(Decimal(debt.get("owed", 0))) and not is_overpayment_debt_disputed(case)
 
 
 def find_lapse_time(case: Case, notice: Notice) -> datetime | None:

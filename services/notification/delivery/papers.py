@@ -3,6 +3,7 @@
 from typing import Any
 
 from services.notification.cabinet.documents import build_letter_values
+from services.notification.cabinet.messages import get_main_result_document_code
 from services.notification.cabinet.next_step import describe_turn
 from services.notification.cabinet.titles import join_document_titles
 from services.notification.cabinet.turns import list_applicant_turns
@@ -14,6 +15,7 @@ from shared.case.money.recalculations import list_signed_recalculations
 from shared.contracts.conversation import MessagePosted
 from shared.contracts.intake import ApplicationRefused
 from shared.contracts.notification import ApplicantNotified
+from shared.contracts.result import ResultIssued
 from shared.documents.rendering import PdfDocument
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import load_display_names
@@ -46,6 +48,8 @@ def find_paper_url(case: Case, notice: Notice) -> str:
                 if decision is event.body
             )
             return next(urls, letter)
+        case "decision" if isinstance(event.body, ResultIssued):
+            return f"/api/commission/v1/results/{case.subject}/papers/{get_main_result_document_code(event.body)}"
         case "decision" if isinstance(event.body, ApplicantNotified):
             decided = find_decision_event(case)
             is_signed_at_check = decided and isinstance(decided.body, ApplicationRefused)
@@ -55,10 +59,9 @@ def find_paper_url(case: Case, notice: Notice) -> str:
 
 def build_letter(case: Case, notice: Notice, specimen: bool) -> PdfDocument:
     """Build the letter with the notice's message and what the applicant is to do."""
-    message, texts = _spell_out_question(case, notice), load_display_names("notices")
+    message = _spell_out_question(case, notice)
     if turn := next((turn for turn in list_applicant_turns(case) if turn.notice == notice.id), None):
-        late = {language: texts["counted-from-delivery"].render(language, {}) if turn.due else "" for language in LANGUAGES}
-        step = {language: f"{describe_turn(case, turn, language)} {late[language]}".strip() for language in LANGUAGES}
+        step = {language: describe_turn(case, turn, language) for language in LANGUAGES}
         message = {**message, "params": {**message["params"], "next_step": step}}
     values = build_letter_values(case, message, notice.trigger.at)
     return PdfDocument("notice", case.edition, case.calendar.to_local_date(notice.trigger.at), values, specimen)

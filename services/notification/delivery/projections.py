@@ -19,6 +19,7 @@ from shared.case.case import Case
 from shared.case.people.address import get_applicant_address
 from shared.case.people.representation import iter_offices_that_may_read_case
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
+from shared.contracts.result import ResultIssued
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow
@@ -48,7 +49,7 @@ def build_undelivered_rows(subject: str, rows: list[EventRow], context: Projecti
             "subject": subject,
             "notice": notice.id,
             "person": case.person,
-            "offices": sorted(iter_offices_that_may_read_case(case)),
+            "offices": _list_offices(case, notice),
             "sent_at": notice.trigger.at,
             "recorded_at": next(row.at for row in rows if row.id == notice.trigger.id)
             if case.progress.ended and not notice.kind.endswith("-hearing")
@@ -60,6 +61,12 @@ def build_undelivered_rows(subject: str, rows: list[EventRow], context: Projecti
         }
         for notice in list_undelivered_notices(case)
     ]
+
+
+def _list_offices(case: Case, notice: Notice) -> list[str]:
+    """Only the provider's own officials may print a result's documents."""
+    is_result = isinstance(notice.trigger.body, ResultIssued)
+    return [case.registered.provider] if is_result else sorted(iter_offices_that_may_read_case(case))
 
 
 def _describe_task(case: Case, notice: Notice) -> dict[str, Any]:

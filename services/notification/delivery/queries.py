@@ -8,7 +8,6 @@ from services.notification.delivery.schemas import DeliveryState, NoticeDelivery
 from services.notification.sms.texts import compose_sms_text
 from shared.case.case import Case
 from shared.case.people.officials import load_official_name
-from shared.contracts.delivery import NoticeHandedOver
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.texts.languages import Language
@@ -31,7 +30,9 @@ async def describe_deliveries(
                 title=get_display_name_for_code("notices", notice.kind, language),
                 sent_at=case.format_local_time(notice.trigger.at),
                 outcomes=find_channel_outcomes(case, notice.id),
-                paper=find_paper_url(case, notice) if (record or not delivery) and does_notice_matter(case, notice) else None,
+                paper=find_paper_url(case, notice)
+                if (record or not delivery) and does_notice_matter(case, notice)
+                else None,
                 state=state,
                 way=delivery.way if delivery else None,
                 delivered_at=case.format_local_time(delivery.at) if delivery else None,

@@ -21,6 +21,7 @@ from services.notification.mail.smtp import compose_email
 from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
 from shared.case.case import Case
+from shared.case.disputes.complaint_period import is_notice_of_decision
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.events import get_event_time_sort_key
@@ -86,7 +87,11 @@ async def compose_email_to_applicant(
     remedies = await load_and_add_appeal_authority_to_texts(
         work, case.edition, describe_how_to_complain_or_reapply(case, message) or {}
     )
-    turns = [] if is_warning else sorted(list_applicant_turns(case), key=lambda turn: turn.notice != message)
+    turns = [
+        turn
+        for turn in list_applicant_turns(case)
+        if turn.notice == message or (event and is_notice_of_decision(event))
+    ]
     paragraphs = [
         rendered["text"],
         *(describe_turn(case, turn, language) for turn in turns[:1]),

@@ -226,3 +226,7 @@ paper-quashed: {kk: "Құжат түпнұсқа, бірақ ондағы шеш
 paper-replaced-by: {kk: "Оны №\u00a0{} істегі шешім ауыстырады. Құжаттың өзі өзгертілмейді.", ru: "Его заменяет решение по делу №\u00a0{}. Сам документ не изменяется.", en: "The decision in the case {} replaces it. The document itself does not change."}
 anew-added-sum: {kk: "жаңа шешім {} қосты", ru: "новое решение добавило {}", en: "the new decision added {}"}
 revocation-debt: {kk: "Осы хабарламаға дейін жіберілгеннен қайтарылатын ең көп сома", ru: "Из отправленного до этого сообщения придётся вернуть не более", en: "The most to repay of what was sent before this announcement"}
+complaint-tell-on-paper:
+  kk: Өтініш берушіде кабинет те, электрондық пошта да жоқ. Қолхат пен нәтиже туралы хабарламаны басып шығарып, қолына беріңіз не поштамен жіберіңіз.
+  ru: У заявителя нет ни кабинета, ни электронной почты. Расписку и уведомление о результате распечатайте и вручите или отправьте почтой.
+  en: The applicant has neither a cabinet nor e-mail. Print the receipt and the notice of the outcome, and hand them over or post them.

@@ -40,7 +40,7 @@ async def find_end_of_time_to_reply(work: UnitOfWork, request: ApplicantRequest)
     if not await is_delivery_required(work, request.case):
         return request.due
     delivery = find_delivery(request.case, request.notice, request.sent_at)
-    return request.count_from(delivery.at) if delivery else None
+    return request.count_from_delivery(delivery) if delivery else None
 
 
 async def require_time_from_delivery_over(work: UnitOfWork, request: ApplicantRequest | None, at: datetime) -> None:
@@ -52,6 +52,6 @@ async def require_time_from_delivery_over(work: UnitOfWork, request: ApplicantRe
         return
     if (delivery := find_delivery(request.case, request.notice, request.sent_at)) is None:
         raise NoticeNotDeliveredYet(numbers=request.case.registered.number)
-    end = request.count_from(delivery.at)
+    end = request.count_from_delivery(delivery)
     if end and end != request.due and at <= end:
         raise TimeRunsFromDelivery(until=request.case.format_local_time(end))

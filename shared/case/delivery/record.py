@@ -30,11 +30,20 @@ class Delivery(NamedTuple):
 
 
 def find_delivery(case: Case, notice: UUID, sent_at: datetime) -> Delivery | None:
-    """Return the notice's first delivery. That the person was not found counts only while there is no real one."""
+    """Return an official's record of the notice, or else its first delivery.
+
+    That the person was not found corrects a delivery on paper, but yields to any other.
+    """
     if case.registered.channel == "portal":
         return Delivery("cabinet", sent_at)
-    found = (one._replace(at=max(one.at, sent_at)) for one in _iter_deliveries(case, notice))
-    return min(found, key=lambda one: (one.way == "not-found", one.at, one.way), default=None)
+    record = find_hand_over(case, notice)
+    if record and record.way != "not-found":
+        return record
+    found = (
+        one for one in _iter_deliveries(case, notice) if not (record and one.way == "paper" and one.at <= record.at)
+    )
+    first = min(found, key=lambda one: (one.at, one.way), default=None)
+    return first._replace(at=max(first.at, sent_at)) if first else record
 
 
 def find_hand_over(case: Case, notice: UUID) -> Delivery | None:
@@ -58,8 +67,6 @@ def is_text_only_in_cabinet(case: Case, notice: UUID) -> bool:
 
 
 def _iter_deliveries(case: Case, notice: UUID) -> Iterator[Delivery]:
-    if handed_over := find_hand_over(case, notice):
-        yield handed_over
     stated = []
     for event in case.events.values():
         body = event.body

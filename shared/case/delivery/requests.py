@@ -9,7 +9,7 @@ from shared.calendar.term import Term
 from shared.case.case import Case
 from shared.case.corrections import find_unanswered_correction_request
 from shared.case.deadlines.total_deadline import BRING_DOCUMENTS_STEP_KIND
-from shared.case.delivery.record import find_delivery
+from shared.case.delivery.record import Delivery, find_hand_over
 from shared.case.progress import OpenStep
 from shared.contracts.commission import ContractDrawn
 
@@ -24,7 +24,7 @@ class ApplicantRequest:
     due: datetime | None
     term: Term | None
 
-    def count_from(self, told_at: datetime) -> datetime | None:
+    def _count_from(self, told_at: datetime) -> datetime | None:
         """Return the deadline of a person who was told at this time. It is never earlier than the stated one."""
         calendar = self.case.calendar
         if self.due is None or calendar.to_local_date(told_at) == calendar.to_local_date(self.sent_at):
@@ -36,8 +36,11 @@ class ApplicantRequest:
     @property
     def told_due(self) -> datetime | None:
         """The deadline to tell the applicant. Only a hand-over moves it, as its letter says."""
-        delivery = find_delivery(self.case, self.notice, self.sent_at)
-        return self.count_from(delivery.at) if delivery and delivery.record else self.due
+        record = find_hand_over(self.case, self.notice)
+        return self._count_from(record.at) if record else self.due
+
+    def count_from_delivery(self, delivery: Delivery) -> datetime | None:
+        return max(filter(None, (self.told_due, self._count_from(delivery.at))), default=None)
 
 
 def derive_request_id(case: Case, step: str) -> UUID:

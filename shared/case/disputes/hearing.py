@@ -97,7 +97,7 @@ class AnyHearing:
     @property
     def heard_from(self) -> datetime | None:
         """From when the applicant has really had the time to object, or None while the announcement has reached nobody."""
-        return self.earliest_refusal_time if self.has_reply else self.refuse_from_delivery
+        return self.earliest_refusal_time if self.waiver else self.refuse_from_delivery
 
 
 @dataclass(frozen=True, slots=True)

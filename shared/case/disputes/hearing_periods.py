@@ -12,7 +12,7 @@ from shared.calendar.calendar import Calendar
 from shared.calendar.deadline import compute_applicant_deadline
 from shared.calendar.term import Term
 from shared.case.case import Case
-from shared.case.delivery.record import Delivery, find_delivery
+from shared.case.delivery.record import Delivery, find_delivery, find_hand_over
 from shared.case.events import CaseEvent
 from shared.procedure.format import Procedure
 from shared.procedure.general_law import HearingRule, find_hearing_time_limits
@@ -65,21 +65,18 @@ def count_hearing_from_delivery(
     case: Case, announcement: CaseEvent, told_at: datetime, stated: HearingPeriods, *, is_stated: bool
 ) -> HearingTimes:
     """Return a hearing's times, given those that its own events state. A hand-over can move them, but only to later."""
-    delivery, counted, to_day = (
-        find_delivery(case, announcement.id, announcement.at),
-        stated,
-        case.calendar.to_local_date,
-    )
-    if (
-        delivery
-        and to_day(delivery.at) > to_day(told_at)
-        and (rule := find_hearing_time_limits(to_day(announcement.at)))
-    ):
-        counted = max(stated, calculate_hearing_periods(rule, case.calendar, delivery.at))
-    if delivery and delivery.record:
-        stated = counted
-        if delivery.way != "not-found":
-            told_at, is_stated = max(told_at, delivery.at), True
+    to_day = case.calendar.to_local_date
+
+    def extend(periods: HearingPeriods, by: Delivery | None) -> HearingPeriods:
+        if by and to_day(by.at) > to_day(told_at) and (rule := find_hearing_time_limits(to_day(announcement.at))):
+            return max(periods, calculate_hearing_periods(rule, case.calendar, by.at))
+        return periods
+
+    delivery, record = find_delivery(case, announcement.id, announcement.at), find_hand_over(case, announcement.id)
+    stated = extend(stated, record)
+    counted = stated if delivery and delivery.way == "reply" else extend(stated, delivery)
+    if record and record.way != "not-found":
+        told_at, is_stated = max(told_at, record.at), True
     return HearingTimes(
         told_at=told_at,
         is_delivery_stated=is_stated or told_at > announcement.at,

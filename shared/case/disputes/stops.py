@@ -25,3 +25,10 @@ def find_active_decision_to_stop_benefit(case: Case) -> CaseEvent | None:
     events = (event for event in case.events.values() if isinstance(event.body, GrantStopped | GrantResumed))
     latest = max(events, key=lambda event: event.version, default=None)
     return latest if latest and isinstance(latest.body, GrantStopped) else None
+
+
+def is_stopped_for_good(case: Case) -> bool:
+    """Return whether a permanent ground, such as death, has stopped the benefit. Nobody is then left to notify."""
+    gives = case.procedure.gives
+    stopped = case.get_latest_event(GrantStopped) if gives and find_active_decision_to_stop_benefit(case) else None
+    return bool(gives and stopped and any(stop.for_good and stop.code == stopped.ground for stop in gives.stops))

@@ -27,9 +27,19 @@ commands:
       ru: Срок заявителя будет считаться по новой записи. Прежняя останется в истории дела.
       en: The applicant's time is counted by the new record. The earlier one stays in the case's history.
     done: {kk: "Тапсыру туралы жазба өзгертілді", ru: "Запись о вручении изменена", en: "The record is changed"}
-    fields:
+    fields: &correction
       <<: *hand-over
       note: {title: {kk: "Неліктен өзгертіледі", ru: "Почему запись меняют", en: "Why it is changed"}}
+  correct-delivery:
+    section: delivery
+    routine: true
+    title: {kk: "Нақты алған күнін жазу", ru: "Записать настоящий день получения", en: "Record the real day of receipt"}
+    effect:
+      kk: Хат кеш жетсе немесе электрондық пошта мен SMS басқа адамға кетсе қолданыңыз. Өтініш берушінің мерзімі осы күннен есептеледі.
+      ru: Это нужно, если письмо пришло позже либо электронная почта или SMS попали не к тому. Срок заявителя пойдёт с этого дня.
+      en: Use this if the letter came later, or the e-mail or SMS went to somebody else. The applicant's time runs from this day.
+    done: {kk: "Алған күні жазылды", ru: "День получения записан", en: "The day of receipt is recorded"}
+    fields: *correction
 
 problems:
   notice-not-delivered-yet:

@@ -1,6 +1,10 @@
 # Whose turn it is in a case. Each of the applicant's actions has a text on how to do it.
 lead: {kk: "Келесі қадам: {title}.", ru: "Следующий шаг: {title}.", en: "Next step: {title}."}
 due: {kk: "Соңғы мерзімі: {day}, {time}.", ru: "Последний срок: {day}, {time}.", en: "The deadline is {day}, {time}."}
+counted-from-delivery:
+  kk: Хабарлама сізге кеш жетсе, мерзім алған күннен есептеледі.
+  ru: Если уведомление дошло до вас с опозданием, срок считают со дня получения.
+  en: If the notice reached you late, the time is counted from that day.
 contract-sum:
   kk: "Шарт сомасы: {sum} теңге. Банк шотыңыздың деректемелері (ЖСК, БСК) керек болады."
   ru: "Сумма договора: {sum} тенге. Понадобятся реквизиты вашего банковского счёта (ИИК, БИК)."

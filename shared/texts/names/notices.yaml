@@ -15,7 +15,3 @@ invitation-to-sign: {kk: Шартқа қол қоюға шақыру, ru: При
 account: {kk: Шотты сұрату, ru: Запрос счёта, en: Request for an account}
 benefit-end: {kk: Көмектің аяқталуы туралы ескерту, ru: Напоминание об окончании помощи, en: Reminder that the benefit ends}
 question: {kk: "Құжат: {document}. Хабар мәтіні: «{text}»", ru: "Документ: {document}. Текст сообщения: «{text}»", en: "Document: {document}. The message reads: “{text}”"}
-counted-from-delivery:
-  kk: Бұл хатты кейінірек алсаңыз, мерзім алған күннен есептеледі.
-  ru: Если это письмо вручено позже, срок считают со дня получения.
-  en: If you receive this letter later, the time is counted from that day.

@@ -1,13 +1,13 @@
 """The list "To hand over": the notices that reached nobody, their papers as one PDF, and one form for their delivery."""
 
 import asyncio
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from uuid import UUID, uuid4
 
 from starlette.responses import Response
 
 from services.portal import session
-from services.portal.api_client import ApiError, none_if_unavailable
+from services.portal.api_client import MAX_ITEMS_PER_PAGE, ApiError, none_if_unavailable
 from services.portal.api_types import NoticeDeliveryResponse, NoticeToHandOver, PageNoticeToHandOver
 from services.portal.outages import none_if_refused_or_down
 from services.portal.visit import FILE_RESPONSE_HEADERS, GET_AND_POST, PageRoute, PortalRequestContext
@@ -70,18 +70,26 @@ def _render_form(
 ) -> Response:
     sealed = visit.signer.sign(visit.account_id, rows)
     return visit.render_page(
-        "cases/delivery/list.html", 422 if typed else 200, rows=rows, sealed=sealed, typed=typed, errors=errors, **values
+        "cases/delivery/list.html",
+        422 if typed else 200,
+        rows=rows,
+        sealed=sealed,
+        typed=typed,
+        errors=errors,
+        **values,
     )
 
 
-async def _fetch_page(visit: PortalRequestContext) -> PageNoticeToHandOver:
+async def _fetch_page(visit: PortalRequestContext, limit: int = NOTICES_PER_PAGE) -> PageNoticeToHandOver:
     cursor = visit.request.query_params.get("from")
-    return await visit.api.read("/api/notification/v1/hand-overs", cursor=cursor, limit=NOTICES_PER_PAGE, after=visit.after)
+    return await visit.api.read("/api/notification/v1/hand-overs", cursor=cursor, limit=limit, after=visit.after)
 
 
 async def download_papers_of_page(visit: PortalRequestContext) -> Response:
-    """Each service serves only its own documents, so they are joined here."""
-    files = [(await visit.api.send_request("GET", row["paper"])).content for row in (await _fetch_page(visit))["items"]]
+    """Join the papers of the rows that the page showed. Each service serves only its own documents."""
+    shown, page = visit.request.query_params.get("notices", "").split(","), await _fetch_page(visit, MAX_ITEMS_PER_PAGE)
+    urls = [row["paper"] for row in page["items"] if row["id"] in shown]
+    files = [(await visit.api.send_request("GET", url)).content for url in urls[:NOTICES_PER_PAGE]]
     if not files:
         return visit.redirect(LIST_PATH)
     return Response(await asyncio.to_thread(join_pdfs, files), 200, FILE_RESPONSE_HEADERS, "application/pdf")
@@ -106,7 +114,9 @@ async def fetch_deliveries(
 ) -> list[NoticeDeliveryResponse]:
     if not (visit.handles_cases or "auditor" in visit.roles):
         return []
-    read = visit.api.read("/api/notification/v1/applications/{application}/deliveries", application=application, after=after)
+    read = visit.api.read(
+        "/api/notification/v1/applications/{application}/deliveries", application=application, after=after
+    )
     return await none_if_unavailable(read) or []
 
 
