@@ -16,6 +16,12 @@ from tests.documents.sample_edition import EDITION
 FIRST_TEMPLATES_SHA256 = "60507393c5129e1612ba3bdcd93d159e4a682307eb830ffad6a197c6cb859516"
 
 
+def test_only_new_applications_confirm_the_contacts() -> None:
+    form = build_sample_document(EDITION, "application")
+    assert "контакты верны" in extract_pdf_text(render_pdf(form))
+    assert "контакты верны" not in extract_pdf_text(render_pdf(replace(form, template_version=1)))
+
+
 def test_first_templates_never_change() -> None:
     files = sorted(get_built_in_templates_folder(1).iterdir())
     assert sha256(b"".join(file.read_bytes() for file in files)).hexdigest() == FIRST_TEMPLATES_SHA256

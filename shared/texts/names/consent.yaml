@@ -27,6 +27,11 @@ period:
   kk: "Мерзімі: деректер жойылғанға дейін. Олар соңғы іс аяқталғаннан кейін кемінде {years} жыл сақталады."
   ru: "Срок: до удаления данных. После окончания последнего дела они хранятся не менее {years} лет."
   en: "Period: until the data is erased. It is kept for at least {years} years after the last case has ended."
+# Article 66(4) of the Administrative Procedural Code.
+contacts:
+  kk: "Өтініш беруші көрсетілген байланыс деректерінің дұрыстығын және оларға жіберілген хабарлама, оның ішінде SMS, тиісті әрі жеткілікті болып саналатынын растайды."
+  ru: "Заявитель подтверждает, что указанные контакты верны, а направленное по ним уведомление, в том числе SMS, считается надлежащим и достаточным."
+  en: "The applicant confirms that the given contacts are correct, and that a notice sent to them, including an SMS, is proper and sufficient."
 own-and-household:
   kk: "Дербес деректерімді өңдеуге келісемін және отбасы мүшелерінің де өз деректерін өңдеуге келіскенін растаймын"
   ru: "Согласен(-на) на обработку моих персональных данных и подтверждаю, что члены семьи согласны на обработку своих"

@@ -21,6 +21,10 @@ def test_consent_names_the_provider_the_service_and_the_period(language: Languag
     assert " 5 " in description
 
 
+def test_form_confirms_the_contacts() -> None:
+    assert "contacts are correct" in build_data_consent_checkbox_schema(GRANT, "en", at_counter=True)["description"]
+
+
 @pytest.mark.parametrize("at_counter", [True, False])
 def test_household_is_mentioned_only_where_the_procedure_asks_about_it(at_counter: bool) -> None:
     assert (

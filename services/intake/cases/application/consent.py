@@ -17,7 +17,8 @@ def build_data_consent_checkbox_schema(
     """Return the JSON schema of the checkbox with which an applicant consents to the processing of personal data.
 
     The text says who processes which data, for what purpose, who receives it and how long it is kept. If the procedure
-    asks about the household, the applicant also confirms that its members have agreed.
+    asks about the household, the applicant also confirms that its members have agreed. The last paragraph confirms the
+    contacts for notices.
     """
     texts, has_household = load_display_names("consent"), needs_household_data(edition.procedure)
     rows = edition.procedure.form.household_rows
@@ -28,7 +29,7 @@ def build_data_consent_checkbox_schema(
         "columns": "; ".join(getattr(column.title, language) for column in rows.fields) if rows else "",
     }
     household = ["household-answers"] if rows else ["household"] if has_household else []
-    parts = ("operator", "purpose", "data", *household, "recipients", "period")
+    parts = ("operator", "purpose", "data", *household, "recipients", "period", "contacts")
     title = texts["applicant-and-household" if at_counter else "own-and-household"]
     return checkbox_field(
         title=title.render(language, {}) if has_household else None,
