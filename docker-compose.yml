@@ -90,7 +90,7 @@ x-broker: &broker
   KAFKA_TLS: ${KAFKA_TLS:-0}
   KAFKA_CA: ${KAFKA_CA:-}
 
-# No e-mail is sent unless SMTP_HOST is set.
+# No e-mail is sent unless SMTP_HOST is set, and no SMS unless SMS_URL is.
 x-mail: &mail
   SMTP_HOST: ${SMTP_HOST:-}
   SMTP_PORT: ${SMTP_PORT:-25}
@@ -99,6 +99,11 @@ x-mail: &mail
   SMTP_STARTTLS: ${SMTP_STARTTLS:-0}
   SMTP_USER: ${SMTP_USER:-}
   SMTP_CA: ${SMTP_CA:-}
+  SMS_URL: ${SMS_URL:-}
+  SMS_USER: ${SMS_USER:-}
+  SMS_SENDER: ${SMS_SENDER:-}
+  SMS_REPORT_ADDRESS: ${SMS_REPORT_ADDRESS:-}
+  SMS_DAILY_LIMIT: ${SMS_DAILY_LIMIT:-}
 
 services:
   provision:
@@ -178,7 +183,7 @@ services:
     <<: *ours
     command: [process, worker, notification]
     environment: {<<: [*surroundings, *database, *broker, *mail], LISTEN: "${NOTIFICATION_WORKER_LISTEN:-0.0.0.0:8000}"}
-    secrets: [postgres-notification, postgres-demonstration, kafka-notification, smtp-password, secret, signing-key.pub]
+    secrets: [postgres-notification, postgres-demonstration, kafka-notification, smtp-password, sms-password, secret, signing-key.pub]
     depends_on: *with_topics
 
   scoring-api:
@@ -366,6 +371,7 @@ secrets:
   kafka-scoring: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/kafka-scoring"}
   agencies.pem: {file: "${KAFKA_AGENCIES_PEM:-${SECRETS_SOURCE:-./.reglament/secrets}/agencies.pem}"}
   smtp-password: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/smtp-password"}
+  sms-password: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/sms-password"}
   demonstration-operator: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/demonstration-operator"}
   grafana-admin: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/grafana-admin"}
   portal-secret: {file: "${SECRETS_SOURCE:-./.reglament/secrets}/portal-secret"}

@@ -21,6 +21,7 @@ from deploy.requirements import ServerRequirement, check_open_file_limit
 from reglament.operator_files import find_unused_reference_amounts, validate_operator_files
 from reglament.policies_check import check_policies_and_benefit_amounts
 from reglament.settings import Settings
+from reglament.sms_check import check_sms_gateway
 from reglament.stack.kafka_variables import find_stack_kafka_variables
 from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.postgres import open_postgres
@@ -48,6 +49,7 @@ async def check_requirements(home: Path) -> list[ServerRequirement]:
         check_open_file_limit(),
         _check_public_address(),
         *_check_operator_files(find_agencies_file(environment)),
+        *await check_sms_gateway(home, environment),
     ]
     requirements += _check_agency_listener(environment, int(stack_variables.get("KAFKA_REPLICATION", 0)) or None)
     if os.environ.get("POSTGRES_HOST") or not os.environ.get("KAFKA_BOOTSTRAP"):

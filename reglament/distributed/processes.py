@@ -39,7 +39,7 @@ from reglament.storage.passwords import DEMO_OPERATOR_TOKEN_FILE, POSTGRES_SERVI
 from reglament.storage.pending_restore import PENDING_RESTORE_FILE, PENDING_RESTORE_MESSAGE
 from services.intake.agencies.delivery.kafka import KafkaTransport
 from services.intake.main import begin
-from services.notification.settings import check_mail_settings
+from services.notification.settings import check_mail_settings, check_sms_settings
 from services.portal.http_client import create_http_client
 from shared.address import bracket_ipv6_address
 from shared.calendar.clock import Clock, SystemClock
@@ -152,6 +152,8 @@ async def run_worker(service: str, settings: Settings) -> None:
     """
     if service == "notification":
         check_mail_settings()
+        if not settings.demo:
+            check_sms_settings()
     async with _open_service_node(service, settings) as node:
         cluster = settings.kafka_cluster(service)
         node.loops["bells"] = partial(send_and_receive_commit_notifications, node.store)

@@ -21,7 +21,7 @@ from reglament.foreground import PortUnavailable, notify_service_manager, read_p
 from reglament.operator_files import validate_operator_files_and_warn
 from reglament.storage.home import InstallationHome, WrongInstallationKind
 from reglament.storage.home_folder import InstallationHomeUnusable, find_data_folder
-from services.notification.settings import check_mail_settings
+from services.notification.settings import check_mail_settings, check_sms_settings
 from shared.environment import ConfigurationError
 from shared.procedure.editions import InvalidRegulation
 from shared.progress import track_progress
@@ -67,6 +67,8 @@ def run_embedded_installation(demonstration: bool, mode: str, greet: Greeting) -
         with track_progress("Checking the settings"):
             validate_operator_files_and_warn()
             check_mail_settings()
+            if not demonstration:
+                check_sms_settings()
             load_span_store_limits()
         chosen, is_new = parse_run_mode(mode), not os.access(find_data_folder() / "installation.json", os.F_OK)
         home = InstallationHome.open(None, demonstration)

@@ -20,8 +20,8 @@ from reglament.storage.passwords import (
 from reglament.storage.pending_restore import PENDING_RESTORE_FILE, is_restore_pending
 from shared.contracts.topics import SERVICES
 
-SMTP_PASSWORD_FILE = "smtp-password"  # noqa: S105 - a file name
-"""The mail server's password. The file is empty until the operator fills it in."""
+OUTSIDE_PASSWORD_FILES = ("smtp-password", "sms-password")
+"""The passwords of the mail server and the SMS gateway. Each file is empty until the operator fills it in."""
 
 PLACEHOLDER_KEYSTORE_FILE = "agencies.pem"
 """An empty placeholder that Compose mounts as the broker's TLS keystore when KAFKA_AGENCIES_PEM is not set."""
@@ -37,7 +37,7 @@ def write_secrets(home: InstallationHome, agencies: Iterable[str] = ()) -> Path:
     write_postgres_passwords(home.path)
     write_missing_passwords(folder, ["postgres-admin", "grafana-admin"])
     write_kafka_passwords(folder, ("admin", *SERVICES, *agencies))
-    for name in (SMTP_PASSWORD_FILE, PLACEHOLDER_KEYSTORE_FILE):
+    for name in (*OUTSIDE_PASSWORD_FILES, PLACEHOLDER_KEYSTORE_FILE):
         if not (folder / name).exists():
             write_secret(folder / name, "")
     write_secret(folder / PENDING_RESTORE_FILE, "yes" if is_restore_pending(home.path) else "")

@@ -51,7 +51,7 @@ from reglament.storage.home import InstallationHome, WrongInstallationKind
 from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.log_files import LogRotator
 from reglament.storage.pending_restore import require_no_pending_restore
-from services.notification.settings import check_mail_settings
+from services.notification.settings import check_mail_settings, check_sms_settings
 from shared.address import build_listener_url
 from shared.eds.trust import load_trust_config
 from shared.environment import ConfigurationError, read_secret_file
@@ -163,6 +163,8 @@ def _start_stack(
         shutil.rmtree(home.path / SUPERVISOR_REQUESTS_FOLDER, ignore_errors=True)
     secrets = write_secrets(home, list_agencies_without_password_file())
     check_mail_settings({**os.environ, "SMTP_PASSWORD": "", "SECRETS": str(secrets)})  # Fail early.
+    if not home.demonstration:
+        check_sms_settings({**os.environ, "SMS_PASSWORD": "", "SECRETS": str(secrets)})
     servers = LocalServers(home.path, brokers, read_secret_file(secrets / "kafka-admin"), listener)
     exit_stack.callback(servers.stop)
     with preload_service_code(home.demonstration):

@@ -1,4 +1,4 @@
-"""Maps the service's domain events (notices and e-mail deliveries) to integration events."""
+"""Maps the service's domain events (notices and deliveries) to integration events."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -6,6 +6,7 @@ from typing import Any
 from services.notification.mail.domain import EmailDelivery
 from services.notification.mail.publish import map_delivery_to_integration_events as publish_delivery
 from services.notification.notice.publish import map_notice_to_integration_events as publish_notice
+from services.notification.sms.publish import map_sms_to_integration_events as publish_sms
 from shared.contracts.common import PublicFact
 from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -13,8 +14,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 def map_to_integration_events(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     """Return the integration events for a domain event that is being saved. Its case must already be loaded."""
-    return (
-        publish_delivery(event, aggregate, work)
-        if isinstance(aggregate, EmailDelivery)
-        else publish_notice(event, aggregate, work)
-    )
+    if not isinstance(aggregate, EmailDelivery):
+        return publish_notice(event, aggregate, work)
+    publish = publish_sms if aggregate.channel == "sms" else publish_delivery
+    return publish(event, aggregate, work)

@@ -1,4 +1,4 @@
-"""The mail server settings. No other module of this service reads environment variables."""
+"""The settings of the mail server and the SMS gateway. No other module of this service reads environment variables."""
 
 import os
 import re
@@ -12,11 +12,14 @@ from pathlib import Path
 from pydantic import BaseModel, ConfigDict, Field, FilePath, field_validator, model_validator
 from pydantic_core import PydanticCustomError
 
-from shared.environment import ConfigurationError, load_settings
+from shared.address import PUBLIC_URL_PATTERN
+from shared.environment import ConfigurationError, is_http_url, load_settings
 
 HOST_NAME_PATTERN = re.compile(rb"[\w.-]+")
 INVALID_CREDENTIAL_CHARACTER_PATTERN = re.compile("[\0\ud800-\udfff]")
 """Matches what SMTP cannot send in a login (RFC 4616): NUL, and bytes of the environment that are not UTF-8."""
+SMS_SENDER_PATTERN = re.compile(r"[A-Za-z0-9]([A-Za-z0-9 ._-]{0,9}[A-Za-z0-9])?|\+?[0-9]{1,15}")
+VISIBLE_ASCII_PATTERN = re.compile("[!-~]*")
 
 
 class MailSettings(BaseModel):
@@ -96,9 +99,7 @@ class MailSettings(BaseModel):
         """
         if not environment.get("SMTP_HOST"):
             return None
-        file = Path(environment.get("SECRETS", "")) / "smtp-password"
-        from_file = {"password": _read_password_file(file)} if "SECRETS" in environment and file.exists() else {}
-        return load_settings(cls, environment, "SMTP_", **from_file)
+        return load_settings(cls, environment, "SMTP_", password=_read_password_file(environment, "smtp-password"))
 
 
 def check_mail_settings(environment: Mapping[str, str] = os.environ) -> None:
@@ -113,7 +114,80 @@ def check_mail_settings(environment: Mapping[str, str] = os.environ) -> None:
         )
 
 
-def _read_password_file(file: Path) -> str:
+class SmsSettings(BaseModel):
+    """The Kannel gateway that SMS are sent through. `report_address` is where it reaches Reglament."""
+
+    model_config = ConfigDict(frozen=True, hide_input_in_errors=True, validate_default=True)
+
+    url: str
+    user: str = "reglament"
+    password: str = Field("", repr=False)
+    sender: str = ""
+    report_address: str = ""
+    daily_limit: int = Field(1000, gt=0)
+
+    @field_validator("url")
+    @classmethod
+    def _validate_url(cls, url: str) -> str:
+        if not _is_plain_url(url):
+            raise PydanticCustomError("url", "write it as http://127.0.0.1:13013/cgi-bin/sendsms, without a login")
+        return url
+
+    @field_validator("user", "password")
+    @classmethod
+    def _validate_credential(cls, text: str) -> str:
+        if not VISIBLE_ASCII_PATTERN.fullmatch(text):
+            raise PydanticCustomError("credential", "use only Latin letters, digits and punctuation")
+        return text
+
+    @field_validator("sender")
+    @classmethod
+    def _validate_sender(cls, sender: str) -> str:
+        if not SMS_SENDER_PATTERN.fullmatch(sender):
+            hint = "write the name that your provider registered (up to 11 Latin letters or digits), or a number"
+            raise PydanticCustomError("sender", hint)
+        return sender
+
+    @field_validator("report_address")
+    @classmethod
+    def _validate_report_address(cls, address: str) -> str:
+        address = address.strip().rstrip("/")
+        if not (_is_plain_url(address) and PUBLIC_URL_PATTERN.fullmatch(address)):
+            hint = "write where the gateway reaches Reglament, such as http://127.0.0.1:8000; the default is ADDRESS"
+            raise PydanticCustomError("address", hint)
+        return address
+
+    @classmethod
+    def from_environment(cls, environment: Mapping[str, str] = os.environ) -> "SmsSettings | None":
+        """Read SMS_URL, SMS_SENDER and so on. Return None, which disables SMS, if SMS_URL is not set.
+
+        The password may instead be in the file `sms-password` in the folder SECRETS. Raises ConfigurationError.
+        """
+        if not environment.get("SMS_URL"):
+            return None
+        password = _read_password_file(environment, "sms-password")
+        return load_settings(cls, environment, "SMS_", password=password, report_address=environment.get("ADDRESS", ""))
+
+
+def check_sms_settings(environment: Mapping[str, str] = os.environ) -> SmsSettings | None:
+    """Return the settings of a process that sends SMS, and so needs the password. Raises ConfigurationError."""
+    settings = SmsSettings.from_environment(environment)
+    if settings and not settings.password:
+        raise ConfigurationError(
+            "SMS_URL needs a password: in SMS_PASSWORD for `reglament run`, or else in the secret sms-password"
+        )
+    return settings
+
+
+def _is_plain_url(url: str) -> bool:
+    """Return True for an ASCII URL without a login, a query or a percent sign, which Kannel would expand."""
+    return is_http_url(url) and bool(VISIBLE_ASCII_PATTERN.fullmatch(url)) and set(url).isdisjoint("@?#%")
+
+
+def _read_password_file(environment: Mapping[str, str], name: str) -> str:
+    file = Path(environment.get("SECRETS", "")) / name
+    if "SECRETS" not in environment or not file.exists():
+        return ""
     try:
         return file.read_text("utf-8-sig").strip()
     except UnicodeError:

@@ -32,9 +32,13 @@ class MessageText(RegulationModel):
 
 
 class BuiltInMessageText(MessageText):
-    """A built-in message text. `values` lists the allowed placeholders, exactly as they are written in braces."""
+    """A built-in message text. `values` lists the allowed placeholders, exactly as they are written in braces.
+
+    `sms` is the text of its SMS, if it has one. A procedure cannot override that.
+    """
 
     values: tuple[str, ...] = ()
+    sms: TrilingualName | None = None
 
 
 @cache

@@ -2,6 +2,8 @@
 # allowed placeholders; {at:instant}, the time of the event, is always allowed. A placeholder stands only where it needs no
 # grammatical case ending. A sentence is left out if the case has no value for it. Text that people typed
 # (reasons) comes last, because it may not end with a full stop.
+# A message with an `sms` text is also sent by SMS, in at most 134 characters. It may use only the case's {number}, the
+# applicant's deadline {due} and the office's {phone}. `message-posted` gets an SMS only if it is an expert's question.
 registered:
   values: [number, "receipt:instant", "due:instant"]
   title: {kk: Өтініш тіркелді, ru: Заявление зарегистрировано, en: The application is registered}
@@ -65,6 +67,10 @@ check-refused:
     kk: "Сізге мемлекеттік қызмет көрсетуден бас тартылды. Өтініш нөмірі: {number}. Негізі: {ground}. Себептері: {reasons}"
     ru: "Вам отказано в оказании государственной услуги. Номер заявления: {number}. Основание: {ground}. Причины: {reasons}"
     en: "You were refused the public service. Number of the application: {number}. Ground: {ground}. Reasons: {reasons}"
+  sms: &decision-sms
+    kk: "{number}: ісіңіз бойынша шешім қабылданды. Оны жеке кабинеттен немесе мекемеден алыңыз. Тел. {phone}"
+    ru: "{number}: по вашему делу принято решение. Получите его в личном кабинете или в учреждении. Тел. {phone}"
+    en: "{number}: a decision was made in your case. Get it in your cabinet or at the office. Tel. {phone}"
 fee-unpaid:
   values: [number]
   title: {kk: Қызмет ақысы төленбеген, ru: Услуга не оплачена, en: The fee is not paid}
@@ -158,6 +164,10 @@ refusal-intended:
     kk: "Біз № {number} өтініш бойынша бас тартуды жоспарлап отырмыз. Бұл түпкілікті шешім емес. Қарсылық білдірудің соңғы мерзімі: {until:instant}. Ол үшін жеке кабинетте «Қарсылық білдіру» батырмасын басыңыз немесе құжат тапсырған жерге келіп, жазбаша не ауызша айтыңыз. Негізі: {ground}. Себептері: {reasons}"
     ru: "Мы намерены отказать по заявлению № {number}. Это не окончательное решение. Последний срок для возражения: {until:instant}. Нажмите «Возразить» в личном кабинете или придите туда, где подавали документы, и возразите письменно или устно. Основание: {ground}. Причины: {reasons}"
     en: "We intend to refuse application {number}. This is not the final decision. You may object until {until:instant}. Press “Object” in your cabinet, or come to the counter and object in writing or in person. Ground: {ground}. Reasons: {reasons}"
+  sms: &hearing-sms
+    kk: "{number}: алдын ала шешім бар. Қарсылық білдіре аласыз. Соңғы мерзім: {due}. Тел. {phone}"
+    ru: "{number}: есть предварительное решение. Вы можете возразить. Крайний срок: {due}. Тел. {phone}"
+    en: "{number}: there is a preliminary decision. You may object. Deadline: {due}. Tel. {phone}"
 revocation-intended:
   values: [number, debt, "until:instant", reasons]
   title: {kk: "Сізге берілгеннің күші жойылуы мүмкін. Қарсылық білдіре аласыз", ru: "Назначенное вам могут отменить. Вы можете возразить", en: "We intend to cancel your grant. You may object"}
@@ -165,6 +175,7 @@ revocation-intended:
     kk: "Біз № {number} өтініш бойынша құжаттарды көрінеу жалған деп санаймыз және берілгеннің күшін жоюды жоспарлап отырмыз. Онда төленгенді қайтару қажет болады. Бүгінгі күні бұл ең көбі {debt} теңге. Бұл түпкілікті шешім емес. Қарсылықты жеке кабинеттен немесе құжат тапсырған жерде білдірудің соңғы мерзімі: {until:instant}. Себептері: {reasons}"
     ru: "Мы считаем документы по заявлению № {number} заведомо ложными и намерены отменить назначенное. Тогда выплаченное придётся вернуть. На сегодня это не более {debt} тенге. Это не окончательное решение. Последний срок для возражения в личном кабинете или при личном обращении: {until:instant}. Причины: {reasons}"
     en: "We believe that the documents of application {number} were knowingly false, and intend to cancel the grant. You would then have to repay what was paid. As of today, that is at most {debt} tenge. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
+  sms: *hearing-sms
 reduction-intended:
   values: [number, sum, debt, "until:instant", reasons]
   title: {kk: "Көмегіңіз азаюы мүмкін. Қарсылық білдіре аласыз", ru: "Помощь могут уменьшить. Вы можете возразить", en: "We intend to reduce your benefit. You may object"}
@@ -172,6 +183,7 @@ reduction-intended:
     kk: "Біз № {number} өтініш бойынша көмекті қайта есептеуді жоспарлап отырмыз. Төлемдер мынадай болады: {sum}. Онда төленген ақшадан {debt} теңгені қайтару қажет болады. Шешімге дейін көмектің мөлшері өзгермейді. Көмек азайтылса, артық төленгенді қайтару қажет болады. Бұл түпкілікті шешім емес. Кабинетте не мекемеде қарсылық білдіру мерзімі: {until:instant}. Себептері: {reasons}"
     ru: "Мы намерены пересчитать помощь по заявлению № {number}. Выплаты станут такими: {sum}. Тогда из уже выплаченного придётся вернуть {debt} тенге. До решения размер помощи не меняется. Если помощь уменьшат, лишнее придётся вернуть. Это не окончательное решение. Возразить в кабинете или в учреждении можно до этого срока: {until:instant}. Причины: {reasons}"
     en: "We intend to recalculate the benefit under application {number}. The payments would be: {sum}. You would have to repay {debt} tenge of what was already paid. The sums do not change until the decision. If the benefit is reduced, you must repay the excess. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
+  sms: *hearing-sms
 reduction-dropped:
   title: {kk: "Көмегіңіз азаймайды", ru: "Помощь не уменьшится", en: "Your benefit is not reduced"}
   text:
@@ -191,6 +203,7 @@ grant-revoked:
     kk: "Құжаттар көрінеу жалған болғандықтан, № {number} өтініш бойынша берілгеннің күші жойылды. Бұдан былай ештеңе төленбейді, төленгені қайтарылуға тиіс. Негізі: {law}. Себептері: {reasons}"
     ru: "Назначенное по заявлению № {number} отменено, так как документы были заведомо ложными. Выплат больше не будет, а выплаченное подлежит возврату. Основание: {law}. Причины: {reasons}"
     en: "The grant on application {number} is cancelled, because its documents were knowingly false. Nothing more is paid, and what was paid must be repaid. Legal basis: {law}. Reasons: {reasons}"
+  sms: *decision-sms
 contract-closed-for-revocation:
   title: {kk: "Шарт жабылды", ru: "Договор закрыт", en: "The contract is closed"}
   text:
@@ -229,6 +242,7 @@ approve-protocol-granted:
     kk: "{body} грант беру туралы шешім қабылдады. Жинаған балыңыз: {points}, алған орныңыз: {place}. Бөлінген сома: {awarded} теңге (сұралғаны: {requested} теңге). Хаттама: {protocol_day:day}, № {protocol}. Өтініш нөмірі: {number}."
     ru: "Принято решение предоставить вам грант. Ваши баллы: {points}, место: {place}. Выделенная сумма: {awarded} тенге (запрошено: {requested} тенге). Решение принял орган: {body}. Протокол от {protocol_day:day} № {protocol}. Номер заявления: {number}."
     en: "It was decided to give you the grant. Your points: {points}, place: {place}. Sum granted: {awarded} tenge (requested: {requested} tenge). Decided by: {body}. Protocol of {protocol_day:day}, no. {protocol}. Number of the application: {number}."
+  sms: *decision-sms
 approve-protocol-refused:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
   title: {kk: Бас тарту туралы дәлелді жауап, ru: Мотивированный ответ об отказе, en: Refusal with its reasons}
@@ -236,6 +250,7 @@ approve-protocol-refused:
     kk: "{body} грант беруден бас тарту туралы шешім қабылдады. Хаттама: {protocol_day:day}, № {protocol}. Өтініш нөмірі: {number}. Негізі: {ground}. Себептері: {reasons}"
     ru: "Вам отказано в предоставлении гранта. Решение принял орган: {body}. Протокол от {protocol_day:day} № {protocol}. Номер заявления: {number}. Основание: {ground}. Причины: {reasons}"
     en: "You were refused the grant. Decided by: {body}. Protocol of {protocol_day:day}, no. {protocol}. Number of the application: {number}. Ground: {ground}. Reasons: {reasons}"
+  sms: *decision-sms
 determine-granted:
   values: [number, body, ground, reasons, protocol, "protocol_day:day", what, sum, months, reckoning, limit, goods, last, renew, awarded, requested, points, place]
   title: {kk: Оң шешім қабылданды, ru: Принято положительное решение, en: A positive decision was taken}
@@ -243,6 +258,7 @@ determine-granted:
     kk: "Сізге мемлекеттік қызмет көрсету туралы шешім қабылданды. Жинаған балыңыз: {points}, алған орныңыз: {place}. Бөлінген сома: {awarded} теңге (сұралғаны: {requested} теңге). Көмек: {what}, мөлшері: {sum}. Қай айлар үшін: {months}. Есебі: {reckoning}. Неге бұдан көп емес: {limit}. Заттай түрде: {goods}. Берілді: {what}, соңғы күні: {last}. Қайта өтініш қабылдана бастайтын күн: {renew}. Шешім қабылдаған: {body}. Өтініш нөмірі: {number}. Түсіндірме: {reasons}"
     ru: "Принято решение оказать вам государственную услугу. Ваши баллы: {points}, место: {place}. Выделенная сумма: {awarded} тенге (запрошено: {requested} тенге). Помощь: {what}, размер: {sum}. За какие месяцы: {months}. Расчёт: {reckoning}. Почему не больше: {limit}. В натуральной форме: {goods}. Выдано: {what}, последний день действия: {last}. Снова подать заявление можно с этого дня: {renew}. Решение принял: {body}. Номер заявления: {number}. Объяснение: {reasons}"
     en: "It was decided to provide the public service to you. Your points: {points}, place: {place}. Sum granted: {awarded} tenge (requested: {requested} tenge). Benefit: {what}, amount: {sum}. For the months: {months}. Calculation: {reckoning}. Why not more: {limit}. In goods: {goods}. You were granted: {what}, last day: {last}. You can apply for it again from: {renew}. Decided by: {body}. Number of the application: {number}. Explanation: {reasons}"
+  sms: *decision-sms
 determine-refused:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
   title: {kk: Бас тарту туралы дәлелді жауап, ru: Мотивированный ответ об отказе, en: Refusal with its reasons}
@@ -250,6 +266,7 @@ determine-refused:
     kk: "Сізге мемлекеттік қызмет көрсетуден бас тартылды. Өтініш нөмірі: {number}. Негізі: {ground}. Себептері: {reasons}"
     ru: "Вам отказано в оказании государственной услуги. Номер заявления: {number}. Основание: {ground}. Причины: {reasons}"
     en: "You were refused the public service. Number of the application: {number}. Ground: {ground}. Reasons: {reasons}"
+  sms: *decision-sms
 payment-made:
   values: [sum, account]
   title: {kk: Ақша банкке жіберілді, ru: Деньги отправлены в банк, en: The money was sent to the bank}
@@ -285,6 +302,10 @@ grant-payment-returned:
     kk: "{sum} теңге сізге жетпеді. Грант сақталады. Шотыңызды нақтылау үшін мекемеге хабарласыңыз."
     ru: "До вас не дошло {sum} тенге. Грант за вами сохраняется. Обратитесь в учреждение, чтобы уточнить счёт."
     en: "{sum} tenge didn't reach you. The grant stays due. Contact the department to check your account."
+  sms: &returned-sms
+    kk: "{number}: банк төлемді қайтарды. Шотыңызды тексеру үшін мекемеге хабарласыңыз. Тел. {phone}"
+    ru: "{number}: банк вернул выплату. Обратитесь в учреждение, чтобы проверить счёт. Тел. {phone}"
+    en: "{number}: the bank returned a payment. Contact the office to check your account. Tel. {phone}"
 grant-paid:
   values: [sum, "day:day"]
   title: {kk: "Грант төленді", ru: "Грант выплачен", en: "The grant was paid"}
@@ -325,6 +346,10 @@ payment-held:
     kk: "Ақша тағайындалды, бірақ оны жіберетін шот көрсетілмеген. Мекемеге банк шотыңызды хабарлаңыз немесе қолма-қол төлеуді сұраңыз. Ақшаңыз сақталады."
     ru: "Деньги назначены, но счёт для их отправки не указан. Сообщите в учреждение свой счёт в банке или попросите выплату наличными. Деньги за вами сохраняются."
     en: "The money was granted, but there is no account to send it to. Give the department your bank account, or ask to be paid in cash. The money stays due to you."
+  sms:
+    kk: "{number}: ісіңізде банк шоты көрсетілмеген. Мекемеге хабарласыңыз. Тел. {phone}"
+    ru: "{number}: в вашем деле не указан банковский счёт. Обратитесь в учреждение. Тел. {phone}"
+    en: "{number}: your case has no bank account. Contact the office. Tel. {phone}"
 benefit-ends:
   values: [number, "day:day", "since:day"]
   title: {kk: Көмек мерзімі аяқталып келеді, ru: Срок помощи заканчивается, en: Your benefit ends soon}
@@ -332,6 +357,10 @@ benefit-ends:
     kk: "{number} өтініші бойынша көмектің соңғы күні: {day:day}. Ол өздігінен ұзартылмайды. Көмек әлі қажет болса, жаңа құжаттармен жаңа өтініш беріңіз. Оны беруге болатын алғашқы күн: {since:day}."
     ru: "Последний день помощи по заявлению {number}: {day:day}. Сама она не продлевается. Если помощь ещё нужна, подайте новое заявление со свежими документами. Первый день для его подачи: {since:day}."
     en: "The last day of the benefit under application {number} is {day:day}. It is not renewed automatically. If you still need it, file a new application with current documents, from {since:day}."
+  sms:
+    kk: "{number}: көмек мерзімі аяқталып келеді. Ол әлі қажет болса, жаңа өтініш беріңіз. Тел. {phone}"
+    ru: "{number}: срок помощи заканчивается. Если она ещё нужна, подайте новое заявление. Тел. {phone}"
+    en: "{number}: your benefit ends soon. If you still need it, file a new application. Tel. {phone}"
 account-changed:
   values: [account]
   title: {kk: Төлем үшін шот жазылды, ru: Записан счёт для выплат, en: An account was recorded for your payments}
@@ -339,12 +368,17 @@ account-changed:
     kk: "Бұдан былай ақша соңғы таңбалары {account} болатын шотқа жіберіледі. Бұл шот сіздікі болмаса, дереу мекеме басшысына хабарлаңыз."
     ru: "Теперь деньги будут отправлять на счёт, который оканчивается на {account}. Если это не ваш счёт, сразу сообщите руководителю учреждения."
     en: "From now on, money is sent to the account that ends in {account}. If this is not your account, tell the head of the department at once."
+  sms: &account-sms
+    kk: "{number}: төлем деректемелері өзгерді. Мұны сұрамаған болсаңыз, мекеме басшысына хабарлаңыз. Тел. {phone}"
+    ru: "{number}: реквизиты для выплат изменены. Если вы не просили, сообщите руководителю учреждения. Тел. {phone}"
+    en: "{number}: your payment details were changed. If you did not ask for this, tell the office's head. Tel. {phone}"
 cash-chosen:
   title: {kk: Ақша қолма-қол төленеді, ru: Выплата будет наличными, en: You will be paid in cash}
   text:
     kk: "Бұдан былай ақша шотқа жіберілмей, қолма-қол беріледі. Мұны сұрамаған болсаңыз, дереу мекеме басшысына хабарлаңыз."
     ru: "Теперь деньги будут выдавать наличными, а не отправлять на счёт. Если вы об этом не просили, сразу сообщите руководителю учреждения."
     en: "From now on, money is paid in cash instead of into an account. If you did not ask for this, tell the head of the department at once."
+  sms: *account-sms
 payment-skipped:
   values: [sum]
   title: {kk: Төлем мекемеге қайтты, ru: Выплата вернулась в учреждение, en: A payment came back to the office}
@@ -359,6 +393,7 @@ payment-sent-back:
     kk: "{sum} теңге сізге жетпеді. Мекемеге хабарласып, шотыңызды растаңыз немесе жаңасын беріңіз; сізге тиесілі ақша содан кейін қайта жіберіледі."
     ru: "До вас не дошло {sum} тенге. Обратитесь в учреждение, чтобы подтвердить счёт или указать новый; после этого причитающиеся деньги отправят снова."
     en: "{sum} tenge didn't reach you. Contact the department to confirm your account or give a new one; whatever is due is then sent again."
+  sms: *returned-sms
 benefit-recalculated:
   values: [sum, owed, withheld, reasons]
   title: {kk: Көмек қайта есептелді, ru: Помощь пересчитана, en: Your benefit has been recalculated}
@@ -366,6 +401,7 @@ benefit-recalculated:
     kk: "Енді төлемдер мынадай: {sum}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Өзіңіз қайтармасаңыз, осы көмектің келесі төлемдері болса, олардан {withheld} теңгеге дейін ұсталады. Себептері: {reasons}"
     ru: "Теперь выплаты такие: {sum}. Излишне выплачено и подлежит возврату: {owed} тенге. Невозвращённое (до {withheld} тенге) удержат из следующих выплат этой помощи, если они будут. Причины: {reasons}"
     en: "The payments are now: {sum}. Overpaid, to be repaid: {owed} tenge. Unless you repay it, up to {withheld} tenge will be withheld from the next payments of this benefit, if there are any. Reasons: {reasons}"
+  sms: *decision-sms
 benefit-recalculated-to-nothing:
   values: [owed, reasons]
   title: {kk: Қайта есептеуден кейін көмек тиесілі емес, ru: После перерасчёта помощь не положена, en: After a recalculation no benefit is due}
@@ -373,6 +409,7 @@ benefit-recalculated-to-nothing:
     kk: "Жаңа есеп бойынша бірде-бір айға төлем тиесілі емес. Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Себептері: {reasons}"
     ru: "По новому расчёту выплата не положена ни за один месяц. Излишне выплачено и подлежит возврату: {owed} тенге. Причины: {reasons}"
     en: "The new calculation gives no payment for any month. Overpaid, to be repaid: {owed} tenge. Reasons: {reasons}"
+  sms: *decision-sms
 list-recalculated:
   values: [sum]
   title: {kk: Тізім түзетілген АЕК бойынша қайта есептелді, ru: Список пересчитан по исправленному МРП, en: The list follows the corrected MCI}
@@ -394,6 +431,7 @@ grant-stopped:
     kk: "Негізі: {ground}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге."
     ru: "Основание: {ground}. Излишне выплачено и подлежит возврату: {owed} тенге."
     en: "Reason: {ground}. Overpaid, to be repaid: {owed} tenge."
+  sms: *decision-sms
 right-stopped:
   values: [ground, "since:day"]
   title: {kk: Берілген құқық тоқтатылды, ru: Выданное больше не действует, en: What you were granted is no longer valid}
@@ -401,6 +439,7 @@ right-stopped:
     kk: "Негізі: {ground}. Қай күннен бастап: {since:day}."
     ru: "Основание: {ground}. С этого дня: {since:day}."
     en: "Reason: {ground}. Since: {since:day}."
+  sms: *decision-sms
 complaint-registered:
   values: [number, "answer_by:day", "complain_by:day"]
   title: {kk: Шағымыңыз тіркелді, ru: Ваша жалоба зарегистрирована, en: Your complaint is registered}
@@ -429,6 +468,10 @@ complaint-decided:
     kk: "Шағымның нөмірі – {number}. Кім шешті: {decider}. {next_step} Жазбаша хабарламаны өтініш бетінен немесе кеңседен ала аласыз. Себептері: {reasons}"
     ru: "Номер жалобы – {number}. Кто решил: {decider}. {next_step} Письменное уведомление можно взять на странице заявления или в канцелярии. Причины: {reasons}"
     en: "This is about complaint {number}. Decided by: {decider}. {next_step} You can get the written notice on the application's page or at the counter. The reasons: {reasons}"
+  sms:
+    kk: "{number}: шағымыңызға жауап дайын. Оны жеке кабинеттен немесе мекемеден алыңыз. Тел. {phone}"
+    ru: "{number}: готов ответ на вашу жалобу. Получите его в личном кабинете или в учреждении. Тел. {phone}"
+    en: "{number}: your complaint was answered. Get the answer in your cabinet or at the office. Tel. {phone}"
 complaint-decision-retracted:
   values: [number, "answer_by:day", reason]
   title: {kk: Шағым туралы соңғы хабарлама қате болған, ru: Последнее сообщение о жалобе было ошибкой, en: The last message about your complaint was a mistake}
@@ -506,6 +549,7 @@ told:
     kk: "Өтінішіңіз бойынша шешім қабылданды. Өтініш нөмірі: {number}."
     ru: "По вашему заявлению принято решение. Номер заявления: {number}."
     en: "Your application was decided. Its number: {number}."
+  sms: *decision-sms
 result-contract:
   values: [number, body, ground, reasons, protocol, "protocol_day:day", registered, awarded, requested, points, place]
   title: {kk: Нәтиже берілді, ru: Результат выдан, en: The result is issued}
@@ -513,6 +557,7 @@ result-contract:
     kk: "Сізге грант беру туралы шарт берілді. Жинаған балыңыз: {points}, алған орныңыз: {place}. Бөлінген сома: {awarded} теңге (сұралғаны: {requested} теңге). Хаттама: {protocol_day:day}, № {protocol}. Тіркеу нөмірі: {registered}."
     ru: "Вам выдан договор о предоставлении гранта. Ваши баллы: {points}, место: {place}. Выделенная сумма: {awarded} тенге (запрошено: {requested} тенге). Протокол от {protocol_day:day} № {protocol}. Регистрационный номер: {registered}."
     en: "The grant contract was issued to you. Your points: {points}, place: {place}. Sum granted: {awarded} tenge (requested: {requested} tenge). Protocol of {protocol_day:day}, no. {protocol}. Number in the register: {registered}."
+  sms: *decision-sms
 result-extract:
   values: [number, body, ground, reasons, protocol, "protocol_day:day", registered, awarded, requested, points, place]
   title: {kk: Хаттамадан үзінді берілді, ru: Выдана выписка из протокола, en: The protocol extract is issued}
@@ -520,6 +565,7 @@ result-extract:
     kk: "{body} оң шешім қабылдады. Жинаған балыңыз: {points}, алған орныңыз: {place}. Бөлінген сома: {awarded} теңге (сұралғаны: {requested} теңге). Хаттама: {protocol_day:day}, № {protocol}. Тіркеу нөмірі: {registered}."
     ru: "Принято положительное решение. Ваши баллы: {points}, место: {place}. Выделенная сумма: {awarded} тенге (запрошено: {requested} тенге). Решение принял орган: {body}. Протокол от {protocol_day:day} № {protocol}. Регистрационный номер: {registered}."
     en: "A positive decision was taken. Your points: {points}, place: {place}. Sum granted: {awarded} tenge (requested: {requested} tenge). Decided by: {body}. Protocol of {protocol_day:day}, no. {protocol}. Number in the register: {registered}."
+  sms: *decision-sms
 result-refusal:
   values: [number, body, ground, reasons, protocol, "protocol_day:day", registered]
   title: {kk: Бас тарту туралы дәлелді жауап берілді, ru: Выдан мотивированный ответ об отказе, en: The refusal is issued with its reasons}
@@ -527,6 +573,7 @@ result-refusal:
     kk: "Сізге мемлекеттік қызмет көрсетуден бас тартылды. Шешім қабылдаған орган: {body}. Хаттама: {protocol_day:day}, № {protocol}. Тіркеу нөмірі: {registered}. Себептері: {reasons}"
     ru: "Вам отказано в оказании государственной услуги. Решение принял орган: {body}. Протокол от {protocol_day:day} № {protocol}. Регистрационный номер: {registered}. Причины: {reasons}"
     en: "You were refused the public service. Decided by: {body}. Protocol of {protocol_day:day}, no. {protocol}. Number in the register: {registered}. Reasons: {reasons}"
+  sms: *decision-sms
 representative-named:
   values: [name]
   title: {kk: Өкіліңіз тіркелді, ru: Записан ваш представитель, en: Your representative was recorded}
@@ -555,6 +602,10 @@ message-posted:
     kk: "№ {number} өтініш бойынша сізге хат жаздық. Оны жеке кабинетте, өтініш бетінен оқып, сол жерде жауап бере аласыз."
     ru: "Мы написали вам по заявлению № {number}. Прочитать сообщение и ответить можно в личном кабинете, на странице заявления."
     en: "We wrote to you about application {number}. You can read the message and reply in your cabinet, on the application's page."
+  sms:
+    kk: "{number}: сарапшы сізге сұрақ қойды. Жеке кабинетте жауап беріңіз немесе мекемеге хабарласыңыз. Тел. {phone}"
+    ru: "{number}: эксперт задал вам вопрос. Ответьте в личном кабинете или обратитесь в учреждение. Тел. {phone}"
+    en: "{number}: an expert has a question for you. Answer in your cabinet or contact the office. Tel. {phone}"
 document-asked-again:
   values: [number]
   title: {kk: Бір құжатты қайта жіберу керек, ru: Один из документов нужно прислать заново, en: One of your documents is needed again}
@@ -562,6 +613,10 @@ document-asked-again:
     kk: "Қай құжат екені жеке кабинетте, № {number} өтініш бетінде жазылған. Оны сол жерде тіркеуге немесе кеңсеге әкелуге болады."
     ru: "Какой именно, написано в личном кабинете, на странице заявления № {number}. Его можно приложить там же или принести в канцелярию."
     en: "The page of application {number} in your cabinet says which one. You can attach it there or bring it to the office."
+  sms:
+    kk: "{number}: бір құжатты қайта тапсыру керек. Жеке кабинетті ашыңыз немесе мекемеге хабарласыңыз. Тел. {phone}"
+    ru: "{number}: один документ нужно подать заново. Откройте личный кабинет или обратитесь в учреждение. Тел. {phone}"
+    en: "{number}: one document is needed again. Open your cabinet or contact the office. Tel. {phone}"
 withdrawal-asked:
   values: ["asked_at:instant"]
   title: {kk: Өтінішті кері қайтарып алу сұралды, ru: Запрошен отзыв заявления, en: Withdrawal was requested}
@@ -597,6 +652,10 @@ contract-drawn:
     kk: "Шартты оқып, қол қоюға болады. Қол қою мерзімінің соңы: {due:instant}. Қол қойылатын орын: {place}. Тараптар: {parties}."
     ru: "Договор можно прочитать и подписать. Срок подписания истекает: {due:instant}. Где подписать: {place}. Стороны: {parties}."
     en: "The contract can be read and signed. Deadline for signing: {due:instant}. Where to sign: {place}. Parties: {parties}."
+  sms:
+    kk: "{number}: өтінішіңіз бойынша құжатқа қол қою керек. Соңғы мерзім: {due}. Тел. {phone}"
+    ru: "{number}: по вашему заявлению нужно подписать документ. Крайний срок: {due}. Тел. {phone}"
+    en: "{number}: a document in your case needs your signature. Deadline: {due}. Tel. {phone}"
 contract-signed:
   title: {kk: Грант беру туралы шарт күшіне енді, ru: Договор о предоставлении гранта вступил в силу, en: The grant contract is in force}
   text:
@@ -692,6 +751,10 @@ corrections-asked:
     kk: "Түзетілетін құжаттар: {documents}. Жауап беру мерзімінің соңы: {until:instant}. Осы уақытта қызмет көрсету мерзімі тоқтап тұрады. Себептері: {reasons}"
     ru: "Документы: {documents}. Срок ответа истекает: {until:instant}. В это время срок оказания услуги не течёт. Причины: {reasons}"
     en: "Documents: {documents}. Deadline for your answer: {until:instant}. The time limit of the service is paused until you answer. Reasons: {reasons}"
+  sms:
+    kk: "{number}: өтінішіңіздің құжаттарын түзету керек. Соңғы мерзім: {due}. Тел. {phone}"
+    ru: "{number}: нужно исправить документы к вашему заявлению. Крайний срок: {due}. Тел. {phone}"
+    en: "{number}: the documents of your application need corrections. Deadline: {due}. Tel. {phone}"
 papers-asked:
   values: [documents, "due:instant"]
   title: {kk: Сізден құжат күтілуде, ru: От вас ждут документы, en: It is your turn to bring documents}
@@ -699,6 +762,10 @@ papers-asked:
     kk: "Қажетті құжаттар: {documents}. Тапсыру мерзімі: {due:instant}. Оларды жеке кабинеттен жіберіңіз немесе кеңсеге әкеліңіз. Мерзім өтсе, өтініш оларсыз қаралады."
     ru: "Нужны документы: {documents}. Срок: {due:instant}. Отправьте их из личного кабинета или принесите в канцелярию. После срока заявление рассмотрят без них."
     en: "What is needed: {documents}. Due: {due:instant}. Send it from your cabinet, or bring it to the counter. After that the application is considered without it."
+  sms:
+    kk: "{number}: өтінішіңіз бойынша құжаттар тапсыру керек. Соңғы мерзім: {due}. Тел. {phone}"
+    ru: "{number}: по вашему заявлению нужно представить документы. Крайний срок: {due}. Тел. {phone}"
+    en: "{number}: your application needs more documents. Deadline: {due}. Tel. {phone}"
 papers-brought:
   values: [documents]
   title: {kk: Құжаттар қабылданды, ru: Документы приняты, en: The documents were received}

@@ -134,6 +134,12 @@ SENT_WEBSOCKET_FRAMES_COUNTER = Counter(
 MAIL_ATTEMPTS = Counter(
     "reglament_mails", "E-mails attempted, by outcome", ["service", "outcome"], registry=METRICS_REGISTRY
 )
+CHANNEL_ANSWERS = Counter(
+    "reglament_channel_answers",
+    "Answers of the mail server and the SMS gateway",
+    ["service", "channel", "outcome"],
+    registry=METRICS_REGISTRY,
+)
 AGENCY_DELIVERY_ATTEMPTS = Counter(
     "reglament_agency_deliveries",
     "Attempts to deliver events to an agency by webhook or Kafka, by outcome: delivered, failed",

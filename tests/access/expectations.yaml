@@ -510,6 +510,7 @@ notification:
   POST /applications/{application}/notices: officials
   POST /applications/{application}/result-by-email: applicant clerk clerk@settlement
   GET /letters: body*
+  GET /sms-reports: public no-example
   GET /queues/{role}: workers
   GET /work: workers
   GET /calendars/{name}/preview: operator

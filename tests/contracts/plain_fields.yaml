@@ -46,9 +46,9 @@ The number of a complaint, and the digests of its scans: >
   ComplaintDecided.scans ComplaintDecision.scans ComplaintFiling.number ComplaintFiling.scans
   ComplaintRegistered.number ComplaintRegistered.scans
 
-An error code of the mail server: >
+An error code of the mail server or the SMS gateway: >
   ConvocationNotDelivered.reason EmailDelivery.Failed.reason EmailDelivery.GivenUp.reason NewWorkNotDelivered.reason
-  NoticeNotDelivered.reason
+  NoticeNotDelivered.reason SmsNotDelivered.reason
 
 About a sitting as a whole, and told to all its members: >
   ApplicationScheduled.place SittingAgenda.SittingCancelled.reason SittingAgenda.SittingConvened.place

@@ -1,4 +1,4 @@
-"""The common form of an e-mail that is waiting to be sent, for any kind of recipient."""
+"""The common form of a message that is waiting to be sent, for any kind of recipient."""
 
 from collections.abc import AsyncIterator, Awaitable, Callable
 from dataclasses import dataclass
@@ -12,7 +12,13 @@ from shared.kernel.node import ServiceNode
 
 
 @dataclass(frozen=True, slots=True)
-class PendingMail:
+class PendingMessage:
+    message_id: UUID
+    subject: str
+
+
+@dataclass(frozen=True, slots=True)
+class PendingMail(PendingMessage):
     """An e-mail that is waiting to be sent.
 
     - `message_id`: identifies the e-mail.
@@ -23,8 +29,6 @@ class PendingMail:
     - `sending`: for an e-mail about an evaluation sheet, the number of the sheet's sending.
     """
 
-    message_id: UUID
-    subject: str
     compose: Callable[[UnitOfWork, MailSettings], Awaitable[EmailMessage | None]]
     member: UUID | None = None
     sending: int | None = None

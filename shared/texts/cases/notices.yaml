@@ -26,6 +26,12 @@ commands:
     done: {kk: "Нәтиже электрондық поштаға жіберілмейді", ru: "Результат не будет отправлен на электронную почту", en: "The result will not be sent by e-mail"}
 
 problems:
+  unknown-sms:
+    title: {kk: Мұндай SMS жіберілмеген, ru: Такое SMS не отправлялось, en: No such SMS was sent}
+    fix:
+      kk: Шлюз SMS-пен бірге алған сілтемені пайдаланыңыз.
+      ru: Используйте ссылку, которую шлюз получил вместе с SMS.
+      en: Use the URL that the gateway received with the SMS.
   no-mail-server:
     title: {kk: Бұл портал электрондық хат жібермейді, ru: Этот портал не отправляет электронные письма, en: This portal sends no e-mail}
     fix: {kk: Нәтижені жеке кабинеттен немесе кеңседен алыңыз., ru: Получите результат в личном кабинете или в канцелярии., en: Get the result in the cabinet or at the office.}

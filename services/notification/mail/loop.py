@@ -1,0 +1,122 @@
+"""The delivery loop of e-mail and SMS: attempts to send each pending message that is due. It runs on system time."""
+
+import asyncio
+from abc import ABC, abstractmethod
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
+from typing import ClassVar, Generic, TypeVar
+from uuid import UUID
+
+from services.notification.mail.domain import DeliveryChannel, EmailDelivery
+from services.notification.mail.metrics import CHANNEL_COUNTERS
+from services.notification.mail.pending import PendingMessage
+from services.notification.mail.rules import MailRetrySettings
+from services.notification.mail.smtp import MailServerUnavailable
+from shared.case.refusals import UnknownApplication
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
+from shared.kernel.node import ServiceNode
+from shared.kernel.store.event_store import Conflict
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing
+from shared.telemetry.log import log_failure
+from shared.telemetry.spans import start_span
+
+POLL_SECONDS = 1.0
+MAX_BACKOFF_SECONDS = 60.0
+RECHECK_DELAY = timedelta(minutes=1)
+"""How long to skip a message that the read model lists as pending, although it is finished or not yet due."""
+
+SettingsT = TypeVar("SettingsT")
+PendingT = TypeVar("PendingT", bound=PendingMessage)
+
+
+async def run_delivery_loop(
+    send_pending: Callable[[datetime, dict[UUID, datetime]], Awaitable[int]], period: float = POLL_SECONDS
+) -> None:
+    """Send pending messages forever, backing off while the mail server is unavailable."""
+    pause = period
+    not_before: dict[UUID, datetime] = {}
+    while True:
+        try:
+            await send_pending(datetime.now(UTC), not_before)
+            pause = period
+        except MailServerUnavailable as error:
+            log_failure("mail-server-away", error, reason=str(error), pause=pause)
+            CHANNEL_COUNTERS["email", "server-away"].inc()
+            pause = min(2 * pause, MAX_BACKOFF_SECONDS)
+        await asyncio.sleep(pause)
+
+
+@dataclass(frozen=True)
+class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
+    """Sends a channel's messages that are due at `now`. `not_before` remembers until when each can be skipped."""
+
+    channel: ClassVar[DeliveryChannel]
+    span_name: ClassVar[str]
+
+    node: ServiceNode
+    settings: SettingsT
+    now: datetime
+    not_before: dict[UUID, datetime]
+
+    @property
+    @abstractmethod
+    def rules(self) -> MailRetrySettings: ...
+
+    @abstractmethod
+    def _create_delivery(self, pending: PendingT) -> EmailDelivery: ...
+
+    @abstractmethod
+    async def _try_sending(self, work: UnitOfWork, pending: PendingT, delivery: EmailDelivery | None) -> bool:
+        """Record an attempt, send the message and record the outcome. Return True if an attempt was made."""
+
+    def is_postponed(self, pending: PendingT) -> bool:
+        return self.not_before.get(pending.message_id, self.now) > self.now
+
+    async def try_sending_if_due(self, pending: PendingT) -> bool:
+        """Return True if an attempt was made. Raise MailServerUnavailable."""
+        work = await self.node.begin_unit_of_work()
+        try:
+            delivery = await work.find_aggregate(EmailDelivery, self._get_delivery_id(pending))
+            if delivery and not delivery.is_next_attempt_due(self.now, self.rules):
+                self._postpone(pending, delivery.next_attempt_at(self.rules))
+                return False
+            self.not_before.pop(pending.message_id, None)
+            with start_span(self.span_name, subjects=[pending.subject]):
+                await work.load_stream_version_before_append(pending.subject)
+                return await self._try_sending(work, pending, delivery)
+        except MailServerUnavailable:
+            raise
+        except (*TRANSIENT_ERRORS, Conflict, EventDependencyMissing, UnknownApplication):
+            return False  # A concurrent worker, a transient error or a missing event: try again in the next round.
+        except Exception as error:
+            log_failure("mailing-failed", error, subject=pending.subject, channel=self.channel)
+            return False
+
+    def _get_delivery_id(self, pending: PendingT) -> str:
+        return EmailDelivery.create_id(pending.message_id, self.channel)
+
+    def _postpone(self, pending: PendingT, until: datetime) -> None:
+        self.not_before[pending.message_id] = max(until, self.now + RECHECK_DELAY)
+
+    async def _record_attempt(self, work: UnitOfWork, pending: PendingT, delivery: EmailDelivery | None) -> bool:
+        """Commit an attempt before it is made. Return False if the delivery was given up instead."""
+        should_send = delivery.start_delivery_attempt(self.now, self.rules) if delivery else True
+        work.save_aggregate(delivery or self._create_delivery(pending))
+        await work.commit()
+        return should_send
+
+    async def _record_failure(self, pending: PendingT, reason: str, *, permanent: bool) -> str:
+        return await self._record_outcome(
+            pending, lambda d: d.record_failed_attempt(reason, datetime.now(UTC), self.rules, permanent=permanent)
+        )
+
+    async def _record_outcome(self, pending: PendingT, apply_outcome: Callable[[EmailDelivery], None]) -> str:
+        async def save_delivery_outcome(work: UnitOfWork) -> str:
+            await work.load_stream_version_before_append(pending.subject)
+            delivery = await work.load_aggregate(EmailDelivery, self._get_delivery_id(pending))
+            apply_outcome(delivery)
+            work.save_aggregate(delivery)
+            return delivery.outcome
+
+        return (await self.node.execute_command(save_delivery_outcome, SYSTEM_ACTOR)).result

@@ -1,0 +1,98 @@
+"""Decides which messages of a case get an SMS, and at which number."""
+
+from datetime import datetime, timedelta
+from typing import Any
+from uuid import UUID
+
+from services.notification.cabinet.next_step import ApplicantTurn, list_applicant_turns
+from services.notification.mail.notices import NEW_EMAIL_ADDRESS_DISTRUST_PERIOD
+from services.notification.sms.rules import KAZAKH_MOBILE_PATTERN
+from shared.case.case import Case
+from shared.case.disputes.stops import find_active_decision_to_stop_benefit
+from shared.case.events import CaseEvent
+from shared.case.takeover import find_first_act_since_takeover
+from shared.contracts.commission import GrantStopped
+from shared.contracts.conversation import MessagePosted
+from shared.contracts.intake import RegistrationCorrected
+from shared.contracts.payment_details import PaymentDetailsChanged
+
+REQUEST_TEMPLATES = {
+    "refusal-intended",
+    "revocation-intended",
+    "reduction-intended",
+    "corrections-asked",
+    "papers-asked",
+    "document-asked-again",
+    "message-posted",
+    "contract-drawn",
+    "payment-held",
+    "payment-sent-back",
+    "grant-payment-returned",
+}
+"""The messages that ask the applicant to act."""
+IMPORT_QUIET_PERIOD = timedelta(days=1)
+"""For how long after an import the automatic messages, such as the reminder of a benefit's end, count as part of it."""
+
+
+def is_excluded_from_sms(case: Case, message: dict[str, Any]) -> bool:
+    """Return True for a message that never gets an SMS, even if its template has a text."""
+    event = case.events.get(UUID(message["id"]))
+    if event and isinstance(event.body, MessagePosted) and not (event.body.document or event.body.with_expert):
+        return True
+    death = _find_stop_for_death(case)
+    is_after_death = death is not None and not _is_sent_before(case, message, death.at)
+    return case.is_erased or is_after_death or _is_caused_by_import(case, message)
+
+
+def is_still_current(case: Case, message: dict[str, Any]) -> bool:
+    """Return False if the recipient has died, the reported stop was undone, or the request is no longer awaited."""
+    if _find_stop_for_death(case):
+        return False
+    event = case.events.get(UUID(message["id"]))
+    if event and isinstance(event.body, GrantStopped):
+        return event is find_active_decision_to_stop_benefit(case)
+    return message["template"] not in REQUEST_TEMPLATES or find_turn(case, message) is not None
+
+
+def find_turn(case: Case, message: dict[str, Any]) -> ApplicantTurn | None:
+    return next((turn for turn in list_applicant_turns(case) if str(turn.notice) == message["id"]), None)
+
+
+def find_corrections_cutoff(case: Case, message: UUID) -> datetime | None:
+    """Return the time after which a clerk's changes of the contacts are ignored, if the message is a warning."""
+    event = case.events.get(message)
+    if event and isinstance(event.body, PaymentDetailsChanged):
+        return event.at - NEW_EMAIL_ADDRESS_DISTRUST_PERIOD
+    return None
+
+
+def find_mobile_number(case: Case, message: UUID) -> str | None:
+    """Return the number for this message's SMS, or None if it is a landline or a foreign one."""
+    cutoff = find_corrections_cutoff(case, message)
+    phone = case.registered.applicant.phone.text
+    for event in sorted(case.events.values(), key=lambda event: event.version):
+        match event.body:
+            case RegistrationCorrected(field="applicant.phone", now=now) if cutoff is None or event.at <= cutoff:
+                phone = now.text
+    return phone if phone and KAZAKH_MOBILE_PATTERN.fullmatch(phone) else None
+
+
+def _find_stop_for_death(case: Case) -> CaseEvent | None:
+    """Regulations mark a death as a permanent ground to stop a benefit."""
+    gives = case.procedure.gives
+    grounds = {ground.code for ground in gives.stops if ground.for_good} if gives else set()
+    stop = find_active_decision_to_stop_benefit(case)
+    return stop if stop and isinstance(stop.body, GrantStopped) and stop.body.ground in grounds else None
+
+
+def _is_caused_by_import(case: Case, message: dict[str, Any]) -> bool:
+    takeover = case.registered.takeover
+    if takeover is None or not _is_sent_before(case, message, takeover.at + IMPORT_QUIET_PERIOD):
+        return False
+    act = find_first_act_since_takeover(case)
+    return act is None or _is_sent_before(case, message, act.at)
+
+
+def _is_sent_before(case: Case, message: dict[str, Any], at: datetime) -> bool:
+    """Compare with the precision of a message's time."""
+    return datetime.fromisoformat(message["at"]) < datetime.fromisoformat(case.format_local_time(at))
