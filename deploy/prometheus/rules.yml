@@ -110,6 +110,27 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} e-mails failed in half an hour and none was accepted; check the mail server"
+      - alert: MailServerAway
+        expr: sum(increase(reglament_channel_answers_total{outcome="server-away"}[5m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The mail server cannot be reached or refuses the login; see `mail-server-away` in the log"
+      - alert: MessagesRefused
+        expr: >-
+          sum by (channel) (increase(reglament_channel_answers_total{outcome="refused"}[3h])) > 2.5
+          > sum by (channel) (increase(reglament_channel_answers_total{outcome="delivered"}[3h]))
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.channel }}: {{ $value | humanize }} refusals in three hours, and fewer deliveries"
+      - alert: SmsUnconfirmed
+        expr: >-
+          sum(increase(reglament_channel_answers_total{channel="sms", outcome="accepted"}[3h])) > 2.5
+          unless sum(increase(reglament_channel_answers_total{channel="sms", outcome="delivered"}[3h])) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The gateway accepts SMS, but reports no delivery; check its provider and SMS_REPORT_ADDRESS"
       - alert: AgencyDeliveryFailing
         expr: time() - min by (agency, transport, reason) (reglament_agency_delivery_failing_since_timestamp_seconds) > 600
         labels: {severity: warning}

@@ -59,6 +59,17 @@ HEALTHY_AND_FAULTY_SAMPLES = {
         'reglament_mails_total{outcome="failed"}': (GROWING, GROWING),
         'reglament_mails_total{outcome="delivered"}': (GROWING, ZERO),
     },
+    "MailServerAway": {'reglament_channel_answers_total{outcome="server-away"}': ("0x1597 1 2 3", GROWING)},
+    "MessagesRefused": {
+        'reglament_channel_answers_total{channel="email", outcome="refused"}': ("0x1590 2x9", "0x1590 3x9"),
+        'reglament_channel_answers_total{channel="email", outcome="delivered"}': (ZERO, ZERO),
+        'reglament_channel_answers_total{channel="sms", outcome="refused"}': ("0+1x1600", "0+1x1600"),
+        'reglament_channel_answers_total{channel="sms", outcome="delivered"}': (GROWING, GROWING),
+    },
+    "SmsUnconfirmed": {
+        'reglament_channel_answers_total{channel="sms", outcome="accepted"}': (GROWING, GROWING),
+        'reglament_channel_answers_total{channel="sms", outcome="delivered"}': (GROWING, ZERO),
+    },
     "AgencyDeliveryFailing": {"reglament_agency_delivery_failing_since_timestamp_seconds": (GROWING, ONE)},
 }
 
