@@ -100,6 +100,7 @@ nav:
       - operations/postgresql.md
       - operations/service.md
       - operations/signatures.md
+      - operations/sms.md
       - operations/backup.md
       - operations/upgrade.md
       - operations/upgrade-to-1.0.md

@@ -11,7 +11,7 @@ import pytest
 
 from deploy.manual.hooks import render_reference
 from reglament.settings import Settings
-from services.notification.settings import MailSettings
+from services.notification.settings import MailSettings, SmsSettings
 from tests.architecture.sources import FRONTENDS, ROOT, list_services, list_sources
 from tests.support.invocations import CLI, is_valid_invocation
 
@@ -129,6 +129,7 @@ def find_used_variables() -> set[str]:
     names = {name for source in readers for name in find_variables_read(source.tree)}
     names |= {field.upper() for field in Settings.model_fields}
     names |= {f"SMTP_{field.upper()}" for field in MailSettings.model_fields}
+    names |= {f"SMS_{field.upper()}" for field in SmsSettings.model_fields}
     names |= set(re.findall(r"(?:\$\{|\b(?=UPSTREAM_))([A-Z_]+)", (ROOT / "docker-compose.yml").read_text()))
     return set(map(generalise_variable, names))
 
