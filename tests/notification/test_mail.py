@@ -21,6 +21,7 @@ from shared.contracts.result_mail import ResultCopyOrdered, ResultFileCopied
 from shared.environment import ConfigurationError
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
+from shared.telemetry.metrics import METRICS_REGISTRY
 from shared.texts.languages import Language
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.notification.harness import NotificationHarness
@@ -140,6 +141,15 @@ class TestApplicantEmail:
         await run_mail_round(harness, smtp)
         assert await run_mail_round(harness, smtp, timedelta(days=1)) == 0
         assert await delivery_events(harness, story) == ["NoticeNotDelivered"]
+
+    async def test_permanent_refusal_is_counted_for_the_alert(
+        self, harness: NotificationHarness, smtp: FakeSmtpServer
+    ) -> None:
+        labels = {"service": "notification", "channel": "email", "outcome": "refused"}
+        before = METRICS_REGISTRY.get_sample_value("reglament_channel_answers_total", labels) or 0
+        smtp.recipient_replies = ["550 nobody of that name"]
+        await run_mail_round(harness, smtp)
+        assert METRICS_REGISTRY.get_sample_value("reglament_channel_answers_total", labels) == before + 1
 
     @pytest.mark.parametrize("reply", ["554 5.7.1 relay access denied", "550 relay not permitted"])
     async def test_relay_denied_is_retried_despite_a_permanent_code(

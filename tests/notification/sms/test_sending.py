@@ -8,15 +8,18 @@ import pytest
 
 from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.next_step import list_applicant_turns
+from services.notification.main import build
 from services.notification.notice.handlers import record_notice_to_applicant
 from services.notification.sms import kannel
+from services.notification.sms.projections import SMS_PROJECTION
 from services.notification.sms.texts import compose_sms_text
 from shared.case.loading import load_case
 from shared.telemetry.metrics import METRICS_REGISTRY
 from tests.notification.harness import NotificationHarness
 from tests.notification.sms.fake_kannel import FakeKannel
-from tests.notification.sms.scene import SmsScene, load_sms_settings
+from tests.notification.sms.scene import ENVIRONMENT, SmsScene, load_sms_settings
 from tests.notification.story import CaseStory
+from tests.support.waiting import eventually, run_in_background
 
 
 @pytest.fixture
@@ -68,6 +71,19 @@ class TestSending:
         await scene.run_round(hours=11)
         assert await scene.list_outcomes() == ["no-mobile"]
         assert gateway.requests == []
+
+    async def test_configured_service_runs_the_loop(self, scene: SmsScene, monkeypatch: pytest.MonkeyPatch) -> None:
+        async def has_failed() -> bool:
+            return await scene.list_outcomes() == ["no-mobile"]
+
+        for name, value in {**ENVIRONMENT, "SMS_URL": scene.settings.url}.items():
+            monkeypatch.setenv(name, value)
+        node = build(scene.harness.store, scene.harness.vault, scene.harness.clock)
+        assert SMS_PROJECTION in node.projections
+        await scene.refuse(phone="+77212555012")  # Only a landline has the same outcome at any hour.
+        await scene.project()
+        async with run_in_background(node.loops["sms"]()):
+            await eventually(has_failed)
 
     async def test_daily_limit_holds_within_one_round(self, scene: SmsScene, gateway: FakeKannel) -> None:
         scene.settings = load_sms_settings(gateway.url, SMS_DAILY_LIMIT="1")

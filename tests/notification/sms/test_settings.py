@@ -14,6 +14,7 @@ from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from tests.notification.harness import NotificationHarness
 from tests.notification.sms.fake_kannel import FakeKannel
 from tests.notification.sms.scene import ENVIRONMENT
+from tests.support.cli import run_reglament
 
 VALID = {**ENVIRONMENT, "SMS_URL": "http://127.0.0.1:13013/cgi-bin/sendsms"}
 
@@ -71,3 +72,10 @@ async def test_check_says_that_a_demo_sends_nothing(gateway: FakeKannel, tmp_pat
     [requirement] = await check_sms_gateway(tmp_path, {**VALID, "SMS_URL": gateway.url})
     assert "demo ignores" in requirement.says
     assert gateway.requests == []
+
+
+@pytest.mark.exhaustive
+@pytest.mark.server
+def test_demo_does_not_even_read_the_settings(tmp_path: Path) -> None:
+    played = run_reglament("demo", "--outcome", "refused", REGLAMENT_HOME=tmp_path / "home", SMS_URL="nonsense")
+    assert played.returncode == 0, played.stderr
