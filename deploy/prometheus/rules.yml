@@ -115,7 +115,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "The mail server cannot be reached or refuses the login; see `mail-server-away` in the log"
+          summary: "{{ $value | humanize }} connections or logins to the mail server failed; see `mail-server-away` in the log"
       - alert: MessagesRefused
         expr: >-
           sum by (channel) (increase(reglament_channel_answers_total{outcome="refused"}[3h])) > 2.5
@@ -130,7 +130,7 @@ groups:
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "The gateway accepts SMS, but reports no delivery; check its provider and SMS_REPORT_ADDRESS"
+          summary: "{{ $value | humanize }} SMS were accepted, but none delivered; check the provider and SMS_REPORT_ADDRESS"
       - alert: AgencyDeliveryFailing
         expr: time() - min by (agency, transport, reason) (reglament_agency_delivery_failing_since_timestamp_seconds) > 600
         labels: {severity: warning}

@@ -22,6 +22,7 @@ RUN_COMMANDS_WITHOUT_GUARD = {
     "services.intake.cases.draft.api": "it records that the applicant's own draft was incomplete",
     "services.intake.erasure_api": "the operator erases an account, and the system keeps its sums",
     "services.intake.cases.draft.filing": "the applicant files",
+    "services.notification.sms.api": "the SMS gateway reports a delivery, and it is no official",
 }
 """The modules that know about cases and run a command other than through `CommandRequest.execute`, with the reason."""
 MODULES_WITHOUT_CASES = (
