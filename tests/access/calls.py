@@ -30,6 +30,7 @@ SCENE_PARAMETERS |= {"office", "complaint", "call", "package"}
 DEFAULT_PARAMETERS = {"role": "executor", "of": "intake", "number": "1", "period": "2022", "name": "four-eyes"}
 DEFAULT_PARAMETERS |= {"ordinal": "1", "position": "1", "diagram": "directory"}
 DEFAULT_PARAMETERS |= {"since": "2015-01-01", "until": "2030-01-01"}
+DEFAULT_PARAMETERS |= {"digest": "0" * 64, "status": "1"}
 EXAMPLE_BY_FIELD: dict[str, Any] = {
     "iban": IBAN,
     "telephone": "+77005550100",
