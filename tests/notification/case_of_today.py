@@ -13,6 +13,7 @@ from services.notification.deadline.reminders import find_due_reminders
 from services.notification.deadline.rules import load_escalation_rules
 from services.notification.queues.tasks import build_task_read_model_rows
 from shared.case.case import Case
+from shared.case.disputes.hearing_guard import build_intended_refusal_event
 from shared.case.events import CaseEvent
 from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.common import CaseFact, StepDone
@@ -123,3 +124,7 @@ class CaseOfToday:
         ]
         context: Any = SimpleNamespace(get_case=lambda *_: self.case)
         return build_task_read_model_rows(self.case.subject, rows, context)
+
+
+def announce(story, when, ground="no-need"):
+    return story.add(build_intended_refusal_event(story.case, "determine", ground, "Себебі", local_time(when)))

@@ -16,8 +16,7 @@ from shared.contracts.conversation import MessagePosted
 from shared.contracts.delivery import NoticeHandedOver, NoticeShown, SmsAccepted, SmsDelivered, SmsNotDelivered
 from shared.contracts.hearing import ApplicantObjected
 from shared.contracts.notification import NoticeDelivered, NoticeNotDelivered
-from tests.notification.case_of_today import CaseOfToday, personal
-from tests.notification.test_refusal_schedule import announce
+from tests.notification.case_of_today import CaseOfToday, announce, personal
 from tests.support.law_today import local_time
 
 OUTCOMES = {

@@ -4,6 +4,7 @@ from pathlib import Path
 from uuid import UUID, uuid4
 
 import asyncpg
+import httpx
 import pytest
 
 from services.notification import main
@@ -12,11 +13,9 @@ from services.notification.mail.notices import compose_email_to_applicant
 from services.notification.settings import MailSettings
 from shared.contracts.intake import CabinetAccessChanged
 from shared.identity.roles import Role
+from tests.notification.harness import SECRET, SIGNING_KEY, auth_headers
+from tests.notification.mail_round import run_mail_round
 from tests.notification.story import utc
-from tests.notification.test_mail import run_mail_round
-from tests.notification.test_queues import api_client, auth_headers
-
-__all__ = ["api_client"]
 
 
 class Clerk:
@@ -42,9 +41,11 @@ class Clerk:
 
 
 @pytest.fixture
-async def clerk(harness, story, api_client):
+async def clerk(harness, story):
     await story.register()
-    return Clerk(harness, story, api_client)
+    transport = httpx.ASGITransport(main.create_notification_app(harness.node, SIGNING_KEY.public_key(), SECRET))
+    async with httpx.AsyncClient(transport=transport, base_url="http://test/api/notification/v1") as http:
+        yield Clerk(harness, story, http)
 
 
 async def test_record_is_checked_and_changed_only_by_a_correction(harness, story, clerk):

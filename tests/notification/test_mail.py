@@ -8,39 +8,22 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from services.notification.mail.deliver import send_pending_mail
 from services.notification.mail.domain import EmailDelivery
-from services.notification.mail.projections import PENDING_MAIL_PROJECTION
 from services.notification.mail.rules import load_mail_retry_settings
 from services.notification.mail.smtp import MailServerUnavailable
-from services.notification.main import MAIL_SOURCES
 from services.notification.settings import MailSettings
 from shared.contracts.conversation import MessagePosted
 from shared.contracts.intake import ContactGiven
 from shared.contracts.result_mail import ResultCopyOrdered, ResultFileCopied
 from shared.environment import ConfigurationError
-from shared.kernel.projections.projection import Projector
-from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.telemetry.metrics import METRICS_REGISTRY
 from shared.texts.languages import Language
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.notification.harness import NotificationHarness
+from tests.notification.mail_round import run_mail_round
 from tests.notification.story import CaseStory, utc
 
 FIRST_ATTEMPT_AT = datetime(2030, 1, 7, 4, tzinfo=UTC)
-
-
-async def run_mail_round(
-    harness: NotificationHarness,
-    smtp: FakeSmtpServer,
-    after: timedelta = timedelta(),
-    not_before: dict[UUID, datetime] | None = None,
-) -> int:
-    """Run one round of the mail loop, `after` from now, and return the number of attempts."""
-    await harness.wait_until_idle()
-    await rebuild_read_model(Projector(PENDING_MAIL_PROJECTION, harness.store, harness.vault))
-    settings = MailSettings(host="127.0.0.1", port=smtp.port, sender="cabinet@reglament.example")
-    return await send_pending_mail(harness.node, settings, MAIL_SOURCES, datetime.now(UTC) + after, not_before)
 
 
 async def delivery_events(harness: NotificationHarness, story: CaseStory) -> list[str]:

@@ -6,16 +6,11 @@ from services.notification.deadline.refusal_schedule import (
     build_refusal_hearing_schedule,
     build_refusal_schedule_response,
 )
-from shared.case.disputes.hearing_guard import build_intended_refusal_event
 from shared.case.policies import PolicySettings
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.contracts.intake import PolicySet
-from tests.notification.case_of_today import CaseOfToday, personal
+from tests.notification.case_of_today import CaseOfToday, announce, personal
 from tests.support.law_today import build_grant, local_time
-
-
-def announce(story, when, ground="no-need"):
-    return story.add(build_intended_refusal_event(story.case, "determine", ground, "Себебі", local_time(when)))
 
 
 def test_last_day_is_known_from_the_first_step_on():

@@ -15,7 +15,7 @@ from shared.case.delivery.requests import (
 )
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.disputes.reduction import find_open_hearing_on_grant
-from shared.case.disputes.stops import is_stopped_for_good
+from shared.case.disputes.stops import find_stop_for_death
 from shared.case.money.payment_details import find_payment_hold_reason
 from shared.case.money.payment_orders import find_latest_news_of_contract_money
 from shared.case.money.payment_status import calculate_payment_status, is_granted_in_kind
@@ -45,7 +45,7 @@ class ApplicantTurn(NamedTuple):
 
 def list_applicant_turns(case: Case) -> list[ApplicantTurn]:
     """Return what the applicant is asked to do now, the most important first."""
-    if case.is_erased or is_stopped_for_good(case):
+    if case.is_erased or find_stop_for_death(case):
         return list(_iter_open_hearings(case))  # The decision still waits for its announcement's delivery.
     return [
         *_iter_open_hearings(case),

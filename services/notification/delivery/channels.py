@@ -7,6 +7,8 @@ from uuid import UUID
 from services.notification.deadline.rules import load_reminder_rules
 from services.notification.delivery.notices import Notice
 from services.notification.mail.deliver import NO_ADDRESS_FAILURE_REASON
+from services.notification.mail.domain import DeliveryChannel
+from services.notification.sms.selection import is_excluded_from_sms
 from services.notification.sms.texts import has_sms_text
 from shared.calendar.deadline import compute_deadline
 from shared.case.case import Case
@@ -14,14 +16,13 @@ from shared.case.delivery.record import is_text_only_in_cabinet
 from shared.contracts.delivery import SmsAccepted, SmsDelivered, SmsNotDelivered
 from shared.contracts.notification import NoticeDelivered, NoticeNotDelivered
 
-Channel = Literal["email", "sms"]
 ChannelOutcome = Literal["accepted", "delivered", "no-address", "failed"]
-LOOP_BY_CHANNEL: dict[Channel, str] = {"email": "mail", "sms": "sms"}
+LOOP_BY_CHANNEL: dict[DeliveryChannel, str] = {"email": "mail", "sms": "sms"}
 
 
-def find_channel_outcomes(case: Case, notice: UUID) -> dict[Channel, ChannelOutcome]:
+def find_channel_outcomes(case: Case, notice: UUID) -> dict[DeliveryChannel, ChannelOutcome]:
     """A channel that has not been tried, or is still being retried, is left out."""
-    outcomes: dict[Channel, ChannelOutcome] = {}
+    outcomes: dict[DeliveryChannel, ChannelOutcome] = {}
     about_notice = (event for event in case.events.values() if vars(event.body).get("message") == notice)
     for event in sorted(about_notice, key=lambda event: event.version):
         match event.body:
@@ -38,12 +39,13 @@ def find_channel_outcomes(case: Case, notice: UUID) -> dict[Channel, ChannelOutc
     return outcomes
 
 
-def list_channels_worth_waiting_for(case: Case, notice: Notice) -> list[Channel]:
+def list_channels_worth_waiting_for(case: Case, notice: Notice) -> list[DeliveryChannel]:
     """Return the channels that may still deliver the notice, if the installation has them."""
     if is_text_only_in_cabinet(case, notice.id):
         return []
     outcomes = find_channel_outcomes(case, notice.id)
-    channels: list[Channel] = ["email", "sms"] if has_sms_text(notice.message["template"]) else ["email"]
+    has_sms = has_sms_text(notice.message["template"]) and not is_excluded_from_sms(case, notice.message)
+    channels: list[DeliveryChannel] = ["email", "sms"] if has_sms else ["email"]
     return [channel for channel in channels if outcomes.get(channel, "accepted") == "accepted"]
 
 

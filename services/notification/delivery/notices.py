@@ -16,7 +16,7 @@ from shared.case.delivery.record import Delivery, find_delivery
 from shared.case.disputes.complaint_period import is_notice_of_decision
 from shared.case.disputes.complaints import is_overpayment_debt_disputed, list_complaints
 from shared.case.disputes.grievances import list_contestable_decisions
-from shared.case.disputes.stops import is_stopped_for_good
+from shared.case.disputes.stops import find_stop_for_death
 from shared.case.events import CaseEvent
 from shared.case.money.payment_status import calculate_payment_status, describe_debt
 from shared.case.money.recalculations import get_current_benefit
@@ -99,7 +99,7 @@ def list_undelivered_notices(case: Case) -> list[Notice]:
 
 def does_notice_matter(case: Case, notice: Notice) -> bool:
     """Return False once the request is answered or replaced, or the decision is undone or complained of."""
-    if is_stopped_for_good(case) and not notice.kind.endswith("-hearing"):
+    if find_stop_for_death(case) and not notice.kind.endswith("-hearing"):
         return False
     match notice.kind:
         case "decision" | "stop" | "reduction" | "revocation":

@@ -5,8 +5,9 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.notification.delivery.channels import Channel, ChannelOutcome
+from services.notification.delivery.channels import ChannelOutcome
 from services.notification.delivery.notices import NoticeKind
+from services.notification.mail.domain import DeliveryChannel
 from shared.case.delivery.record import NoticeWay
 
 DeliveryState = Literal["delivered", "excused", "sending", "to-hand-over", "not-recorded"]
@@ -19,7 +20,7 @@ class TrackedNotice(BaseModel):
     kind: NoticeKind
     title: str
     sent_at: AwareDatetime
-    outcomes: dict[Channel, ChannelOutcome] = Field(description="An SMS is `accepted` until its report comes")
+    outcomes: dict[DeliveryChannel, ChannelOutcome] = Field(description="An SMS is `accepted` until its report comes")
 
 
 class NoticeDeliveryResponse(TrackedNotice):

@@ -4,12 +4,11 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from services.notification.cabinet.next_step import ApplicantTurn, list_applicant_turns
+from services.notification.cabinet.turns import ApplicantTurn, list_applicant_turns
 from services.notification.mail.notices import NEW_EMAIL_ADDRESS_DISTRUST_PERIOD
 from services.notification.sms.rules import KAZAKH_MOBILE_PATTERN
 from shared.case.case import Case
-from shared.case.disputes.stops import find_active_decision_to_stop_benefit
-from shared.case.events import CaseEvent
+from shared.case.disputes.stops import find_active_decision_to_stop_benefit, find_stop_for_death
 from shared.case.takeover import find_first_act_since_takeover
 from shared.contracts.commission import GrantStopped
 from shared.contracts.conversation import MessagePosted
@@ -39,14 +38,14 @@ def is_excluded_from_sms(case: Case, message: dict[str, Any]) -> bool:
     event = case.events.get(UUID(message["id"]))
     if event and isinstance(event.body, MessagePosted) and not (event.body.document or event.body.with_expert):
         return True
-    death = _find_stop_for_death(case)
+    death = find_stop_for_death(case)
     is_after_death = death is not None and not _is_sent_before(case, message, death.at)
     return case.is_erased or is_after_death or _is_caused_by_import(case, message)
 
 
 def is_still_current(case: Case, message: dict[str, Any]) -> bool:
     """Return False if the recipient has died, the reported stop was undone, or the request is no longer awaited."""
-    if _find_stop_for_death(case):
+    if find_stop_for_death(case):
         return False
     event = case.events.get(UUID(message["id"]))
     if event and isinstance(event.body, GrantStopped):
@@ -75,14 +74,6 @@ def find_mobile_number(case: Case, message: UUID) -> str | None:
             case RegistrationCorrected(field="applicant.phone", now=now) if cutoff is None or event.at <= cutoff:
                 phone = now.text
     return phone if phone and KAZAKH_MOBILE_PATTERN.fullmatch(phone) else None
-
-
-def _find_stop_for_death(case: Case) -> CaseEvent | None:
-    """Regulations mark a death as a permanent ground to stop a benefit."""
-    gives = case.procedure.gives
-    grounds = {ground.code for ground in gives.stops if ground.for_good} if gives else set()
-    stop = find_active_decision_to_stop_benefit(case)
-    return stop if stop and isinstance(stop.body, GrantStopped) and stop.body.ground in grounds else None
 
 
 def _is_caused_by_import(case: Case, message: dict[str, Any]) -> bool:

@@ -27,8 +27,9 @@ def find_active_decision_to_stop_benefit(case: Case) -> CaseEvent | None:
     return latest if latest and isinstance(latest.body, GrantStopped) else None
 
 
-def is_stopped_for_good(case: Case) -> bool:
-    """Return whether a permanent ground, such as death, has stopped the benefit. Nobody is then left to notify."""
+def find_stop_for_death(case: Case) -> CaseEvent | None:
+    """Regulations mark a death as a permanent ground to stop a benefit."""
     gives = case.procedure.gives
-    stopped = case.get_latest_event(GrantStopped) if gives and find_active_decision_to_stop_benefit(case) else None
-    return bool(gives and stopped and any(stop.for_good and stop.code == stopped.ground for stop in gives.stops))
+    grounds = {ground.code for ground in gives.stops if ground.for_good} if gives else set()
+    stop = find_active_decision_to_stop_benefit(case)
+    return stop if stop and isinstance(stop.body, GrantStopped) and stop.body.ground in grounds else None

@@ -9,6 +9,7 @@ commands:
     done: {kk: "Тапсыру туралы жазба сақталды", ru: "Запись о вручении сохранена", en: "The record is saved"}
     fields: &hand-over
       notice: {title: {kk: "Хабарлама", ru: "Уведомление", en: "Notice"}}
+      is_correction: {title: {kk: "Бұл түзету", ru: "Это исправление", en: "This is a correction"}}
       way: {title: {kk: "Қалай тапсырылды", ru: "Как вручено", en: "How it was delivered"}}
       "on":
         title: {kk: "Күні", ru: "День", en: "Day"}

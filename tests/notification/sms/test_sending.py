@@ -7,7 +7,7 @@ import httpx
 import pytest
 
 from services.notification.cabinet.messages import build_applicant_messages
-from services.notification.cabinet.next_step import list_applicant_turns
+from services.notification.cabinet.turns import list_applicant_turns
 from services.notification.main import build
 from services.notification.notice.handlers import record_notice_to_applicant
 from services.notification.sms import kannel
