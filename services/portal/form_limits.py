@@ -41,6 +41,7 @@ FORM_SIZE_LIMIT_BY_PATH_SUFFIX = {
     ),
     "/offices/{office:path}": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
     **dict.fromkeys(("/cases", "/cases/complaints", "/examinations"), FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES)),
+    "/hand-overs": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
     "/estimate": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
     "/new-agency": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
     "/agencies/{name}/change": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),

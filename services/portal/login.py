@@ -8,6 +8,7 @@ from starlette.responses import Response
 from services.portal import eds, session
 from services.portal.agencies.pages import SIGNED_AGENCY_NAME_INPUT_NAME, restore_agency_form
 from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.cases.delivery.pages import HAND_OVER_FORM_INPUT, restore_hand_over_form
 from services.portal.command import render_command_form
 from services.portal.evaluation.batches import SIGNED_BATCH_INPUT_NAME, restore_batch_form
 from services.portal.form_signing import ForgedForm
@@ -116,6 +117,8 @@ async def _restore_interrupted_form(
             return await show_selection_again(visit, saved_input)
         if SIGNED_BATCH_INPUT_NAME in saved_input:
             return restore_batch_form(visit, saved_input)
+        if HAND_OVER_FORM_INPUT in saved_input:
+            return restore_hand_over_form(visit, saved_input)
         if POINTS_FORM_INPUT in saved_input:
             return await restore_points_after_login(visit, saved_input)
         if "table" in saved_input and "command" not in saved_input:

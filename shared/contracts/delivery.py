@@ -21,8 +21,8 @@ class NoticeShown(CaseFact):
 class NoticeHandedOver(CaseFact):
     """An official recorded how a notice was delivered at `told_at`. It replaces their earlier record of that notice.
 
-    `refused`: the person would not take it. `not-found`: the person could not be reached. `retracted`: the earlier record
-    was a mistake. These three have a `note`.
+    `refused`: the person would not take it. `not-found`: the person could not be reached. `retracted`: it was not
+    delivered after all. These three have a `note`.
     """
 
     message: UUID

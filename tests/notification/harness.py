@@ -91,3 +91,7 @@ def make_token(
     return issue_token(
         SIGNING_KEY, account=account, grants=grants, language=language, lifetime=timedelta(seconds=seconds)
     )
+
+
+def auth_headers(account: UUID, *roles: Role, **token_options: str) -> dict[str, str]:
+    return {"Authorization": f"Bearer {make_token(account, *roles, **token_options)}", "Accept-Language": "en"}  # type: ignore[arg-type]

@@ -51,6 +51,8 @@ def record(story, notice, *outcomes):
         (["email 05", "post 10"], "post", "12 18:30", "13 09:00"),
         (["not-found 06", "sms 10"], "sms", "11 18:30", "13 09:00"),
         (["sms 06"], "sms", "10 18:30", "12 09:00"),
+        (["sms 05", "not-found 06"], "not-found", "11 18:30", "12 09:00"),
+        (["email 05", "retracted 06"], None, "10 18:30", None),
         (["post 10"], "post", "12 18:30", "13 09:00"),
         (["refused 06"], "refused", "11 18:30", "12 09:00"),
         (["not-found 06"], "not-found", "11 18:30", "12 09:00"),

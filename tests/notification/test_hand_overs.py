@@ -16,6 +16,7 @@ from shared.identity.roles import Role
 from tests.notification.harness import SECRET, SIGNING_KEY, auth_headers
 from tests.notification.mail_round import run_mail_round
 from tests.notification.story import utc
+from tests.support.apis import build_with_borrowed_routes
 
 
 class Clerk:
@@ -43,7 +44,8 @@ class Clerk:
 @pytest.fixture
 async def clerk(harness, story):
     await story.register()
-    transport = httpx.ASGITransport(main.create_notification_app(harness.node, SIGNING_KEY.public_key(), SECRET))
+    app = build_with_borrowed_routes(main.create_notification_app, harness.node, SIGNING_KEY.public_key(), SECRET)
+    transport = httpx.ASGITransport(app)
     async with httpx.AsyncClient(transport=transport, base_url="http://test/api/notification/v1") as http:
         yield Clerk(harness, story, http)
 

@@ -18,7 +18,7 @@ from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.procedure.format import ProcedureStep
 from shared.web.commands import ActorContext
-from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, make_token
+from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, auth_headers
 from tests.notification.story import (
     ASEL,
     BOLAT,
@@ -42,10 +42,6 @@ async def api_client(harness: NotificationHarness) -> AsyncIterator[httpx.AsyncC
         transport=httpx.ASGITransport(app), base_url="http://test/api/notification/v1"
     ) as client:
         yield client
-
-
-def auth_headers(account: UUID, *roles: Role, **token_options: str) -> dict[str, str]:
-    return {"Authorization": f"Bearer {make_token(account, *roles, **token_options)}", "Accept-Language": "en"}  # type: ignore[arg-type]
 
 
 class TestExecutorQueue:

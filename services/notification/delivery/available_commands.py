@@ -27,11 +27,12 @@ def list_hand_over_commands(case: Case, now: datetime, language: Language) -> It
             offer = CandidateCommand("correct-delivery", record_hand_over, path)
         else:
             offer = CandidateCommand("record-hand-over", record_hand_over, path)
-        ways = (way for way in get_args(HandOverWay) if record or way != "retracted")
+        ways = (way for way in get_args(HandOverWay) if delivery or way != "retracted")
         yield replace(
             offer,
             preset_fields={"is_correction": delivery is not None},
             required_fields=("on", "note") if delivery else ("on",),
+            version=len(case.events) if delivery else None,
             item=str(notice.id),
             choices={"way": {way: get_display_name_for_code("notice-ways", way, language) for way in ways}},
             present_values={"on": case.calendar.to_local_date(record.at if record else now).isoformat()},

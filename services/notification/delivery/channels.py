@@ -34,8 +34,8 @@ def find_channel_outcomes(case: Case, notice: UUID) -> dict[DeliveryChannel, Cha
                 outcomes.setdefault("sms", "accepted")
             case SmsDelivered():
                 outcomes["sms"] = "delivered"
-            case SmsNotDelivered():
-                outcomes["sms"] = "failed"
+            case SmsNotDelivered(reason=reason):
+                outcomes["sms"] = "no-address" if reason == "no-mobile" else "failed"
     return outcomes
 
 

@@ -11,7 +11,7 @@ class RecordHandOver(Command):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"way": "in-person"}]})
 
-    way: HandOverWay = Field(description="`retracted` withdraws an earlier record")
+    way: HandOverWay = Field(description="`retracted` says that it was not delivered after all")
     on: PlausibleDate | None = Field(None, description="For a letter, the day of its receipt. Default: today")
     note: ShortInputLine | None = Field(None, description="Required for `refused`, `not-found` and a correction")
     is_correction: bool = Field(False, description="Replace an earlier record. One of `not-found` needs no correction")

@@ -38,7 +38,7 @@ async def record_hand_over(
     if not command.note and (command.is_correction or command.way in ("refused", "not-found", "retracted")):
         raise refusals.HandOverNeedsNote
     told_at, earlier = _resolve_time(case, found, command.on, work.now), find_hand_over(case, notice)
-    if _is_repeated(case, earlier, command, told_at):
+    if _is_repeated(case, earlier, command, told_at) or (command.way == "retracted" and found.delivery is None):
         return case.subject
     if earlier and earlier.way != "not-found" and not command.is_correction:
         raise refusals.HandOverAlreadyRecorded(day=case.calendar.to_local_date(earlier.at))
@@ -58,7 +58,7 @@ def _resolve_time(case: Case, notice: Notice, day: date | None, now: datetime) -
 
 def _is_repeated(case: Case, earlier: Delivery | None, command: RecordHandOver, told_at: datetime) -> bool:
     if earlier is None:
-        return command.way == "retracted"
+        return False
     to_day = case.calendar.to_local_date
     return (earlier.way, to_day(earlier.at), earlier.note) == (command.way, to_day(told_at), command.note or None)
 

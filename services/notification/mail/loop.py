@@ -38,7 +38,9 @@ async def run_delivery_loop(
     not_before: dict[UUID, datetime] = {}
     while True:
         try:
-            await send_pending(datetime.now(UTC), not_before)
+            now = datetime.now(UTC)
+            not_before = {message: until for message, until in not_before.items() if until > now}
+            await send_pending(now, not_before)
             pause = period
         except MailServerUnavailable as error:
             log_failure("mail-server-away", error, reason=str(error), pause=pause)
@@ -91,6 +93,7 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
             return False  # A concurrent worker, a transient error or a missing event: try again in the next round.
         except Exception as error:
             log_failure("mailing-failed", error, subject=pending.subject, channel=self.channel)
+            self._postpone(pending, self.now)
             return False
 
     def _get_delivery_id(self, pending: PendingT) -> str:

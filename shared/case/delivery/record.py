@@ -32,33 +32,37 @@ class Delivery(NamedTuple):
 def find_delivery(case: Case, notice: UUID, sent_at: datetime) -> Delivery | None:
     """Return an official's record of the notice, or else its first delivery.
 
-    That the person was not found corrects a delivery on paper, but yields to any other.
+    A record that it was not delivered voids the earlier letters, e-mails and SMS, but yields to any other delivery.
     """
     if case.registered.channel == "portal":
         return Delivery("cabinet", sent_at)
     record = find_hand_over(case, notice)
     if record and record.way != "not-found":
         return record
+    denial = _find_latest_record(case, notice)
     found = (
-        one for one in _iter_deliveries(case, notice) if not (record and one.way == "paper" and one.at <= record.at)
+        Delivery(way, max(at, sent_at))
+        for event, way, at in _iter_deliveries(case, notice)
+        if denial is None or way in ("cabinet", "reply") or _is_later(event, denial)
     )
-    first = min(found, key=lambda one: (one.at, one.way), default=None)
-    return first._replace(at=max(first.at, sent_at)) if first else record
+    return min(found, key=lambda one: (one.at, one.way), default=record)
 
 
 def find_hand_over(case: Case, notice: UUID) -> Delivery | None:
     """Return an official's standing record of the notice."""
-    records = [
-        (e, e.body) for e in case.events.values() if type(e.body) is NoticeHandedOver and e.body.message == notice
-    ]
-    if not records:
-        return None
-    event, latest = max(records, key=lambda pair: pair[0].version)
-    return (
-        None
-        if latest.way == "retracted"
-        else Delivery(latest.way, latest.told_at, event, latest.note.text if latest.note else None)
-    )
+    event = _find_latest_record(case, notice)
+    if event and isinstance(record := event.body, NoticeHandedOver) and record.way != "retracted":
+        return Delivery(record.way, record.told_at, event, record.note.text if record.note else None)
+    return None
+
+
+def _find_latest_record(case: Case, notice: UUID) -> CaseEvent | None:
+    records = (e for e in case.events.values() if type(e.body) is NoticeHandedOver and e.body.message == notice)
+    return max(records, key=lambda event: event.version, default=None)
+
+
+def _is_later(event: CaseEvent, other: CaseEvent) -> bool:
+    return event.version > other.version if event.source == other.source else event.at > other.at
 
 
 def is_text_only_in_cabinet(case: Case, notice: UUID) -> bool:
@@ -66,26 +70,26 @@ def is_text_only_in_cabinet(case: Case, notice: UUID) -> bool:
     return notice in case.events and isinstance(case.events[notice].body, MessagePosted)
 
 
-def _iter_deliveries(case: Case, notice: UUID) -> Iterator[Delivery]:
-    stated = []
+def _iter_deliveries(case: Case, notice: UUID) -> Iterator[tuple[CaseEvent, NoticeWay, datetime]]:
+    stated: list[tuple[CaseEvent, NoticeWay, datetime]] = []
     for event in case.events.values():
         body = event.body
         if notice not in (event.id, vars(body).get("message"), vars(body).get("announcement")):
             continue
         match body:
             case NoticeShown():
-                yield Delivery("cabinet", event.at)
+                yield event, "cabinet", event.at
             case NoticeDelivered() | SmsDelivered() if is_text_only_in_cabinet(case, notice):
                 continue
             case NoticeDelivered():
-                yield Delivery("email", event.at)
+                yield event, "email", event.at
             case SmsDelivered():
-                yield Delivery("sms", event.at)
+                yield event, "sms", event.at
             case ApplicantNotified(channel="paper") | ResultIssued(channel="paper"):
-                yield Delivery("paper", event.at)
+                yield event, "paper", event.at
             case AnnouncementDelivered() | RevocationNoticeDelivered():
-                stated.append(body.told_at)
+                stated.append((event, "paper", body.told_at))
             case ApplicantObjected() | HearingWaived():
-                yield Delivery("reply", event.at)
+                yield event, "reply", event.at
     if stated:
-        yield Delivery("paper", max(stated))
+        yield max(stated, key=lambda one: one[0].version)

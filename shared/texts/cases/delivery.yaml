@@ -24,9 +24,9 @@ commands:
     section: delivery
     title: {kk: "Тапсыру туралы жазбаны өзгерту", ru: "Изменить запись о вручении", en: "Change the record of the hand-over"}
     effect:
-      kk: Өтініш берушінің мерзімі жаңа жазба бойынша есептеледі. Бұрынғы жазба іс тарихында қалады.
-      ru: Срок заявителя будет считаться по новой записи. Прежняя останется в истории дела.
-      en: The applicant's time is counted by the new record. The earlier one stays in the case's history.
+      kk: Өтініш берушінің мерзімі жаңа жазба бойынша есептеледі.
+      ru: Срок заявителя будет считаться по новой записи.
+      en: The applicant's time is counted by the new record.
     done: {kk: "Тапсыру туралы жазба өзгертілді", ru: "Запись о вручении изменена", en: "The record is changed"}
     fields: &correction
       <<: *hand-over
@@ -34,12 +34,12 @@ commands:
   correct-delivery:
     section: delivery
     routine: true
-    title: {kk: "Нақты алған күнін жазу", ru: "Записать настоящий день получения", en: "Record the real day of receipt"}
+    title: {kk: "Жеткізу туралы мәліметті түзету", ru: "Исправить сведения о доставке", en: "Correct the delivery"}
     effect:
-      kk: Хат кеш жетсе немесе электрондық пошта мен SMS басқа адамға кетсе қолданыңыз. Өтініш берушінің мерзімі осы күннен есептеледі.
-      ru: Это нужно, если письмо пришло позже либо электронная почта или SMS попали не к тому. Срок заявителя пойдёт с этого дня.
-      en: Use this if the letter came later, or the e-mail or SMS went to somebody else. The applicant's time runs from this day.
-    done: {kk: "Алған күні жазылды", ru: "День получения записан", en: "The day of receipt is recorded"}
+      kk: Хат кеш жетсе немесе электрондық пошта мен SMS басқа адамға кетсе қолданыңыз. Мерзім жаңа жазба бойынша есептеледі.
+      ru: Это нужно, если письмо пришло позже либо электронная почта или SMS попали не к тому. Срок будет считаться по новой записи.
+      en: Use this if the letter came later, or the e-mail or SMS went to somebody else. The time is counted by the new record.
+    done: {kk: "Жеткізу туралы мәлімет түзетілді", ru: "Сведения о доставке исправлены", en: "The delivery is corrected"}
     fields: *correction
 
 problems:

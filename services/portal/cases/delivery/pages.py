@@ -15,6 +15,7 @@ from shared.documents.packets import join_pdfs
 
 NOTICES_PER_PAGE = 30
 LIST_PATH = "/hand-overs"
+HAND_OVER_FORM_INPUT = "notices"
 
 
 async def hand_over_page(visit: PortalRequestContext) -> Response:
@@ -26,15 +27,18 @@ async def hand_over_page(visit: PortalRequestContext) -> Response:
 
 async def _record_hand_overs(visit: PortalRequestContext, typed: Mapping[str, str]) -> Response:
     """Each row is a command of its own. The form comes back without the rows that were saved."""
+    kept = {name: [text] for name, text in typed.items()}
     if visit.api.token is None:
-        return await session.render_login(visit, 401, to=LIST_PATH, kept={name: [text] for name, text in typed.items()})
-    rows: list[NoticeToHandOver] = visit.signer.verify(visit.account_id, typed.get("notices", ""))
-    chosen = [row for row in rows if typed.get(f"way-{row['id']}") or typed.get(f"note-{row['id']}", "").strip()]
+        return await session.render_login(visit, 401, to=LIST_PATH, kept=kept)
+    rows = _read_shown_rows(visit, typed)
+    chosen = [row for row in rows if _is_filled_in(row, typed)]
     errors: dict[str, str] = {}
     for position, row in enumerate(chosen):
         try:
             await _record_hand_over(visit, row, typed)
         except ApiError as error:
+            if error.status == 401:
+                return await session.render_login(visit, 401, to=LIST_PATH, kept=kept)
             failed = chosen[position:] if error.would_repeat else [row]
             errors |= {one["id"]: _describe_failure(visit, error) for one in failed}
             if error.would_repeat:
@@ -42,7 +46,22 @@ async def _record_hand_overs(visit: PortalRequestContext, typed: Mapping[str, st
     if chosen and not errors:
         return visit.redirect_with_message(visit.translate("hand-over-saved").format(len(chosen)), LIST_PATH)
     left = [row for row in rows if row not in chosen or row["id"] in errors]
-    return _render_form(visit, left, typed, errors, saved=len(chosen) - len(errors))
+    return _render_form(visit, left, typed, errors, 422, saved=len(chosen) - len(errors), is_blank=not chosen)
+
+
+def restore_hand_over_form(visit: PortalRequestContext, kept: Mapping[str, Sequence[object]]) -> Response:
+    typed = {name: str(value) for name, values in kept.items() for value in values}
+    return _render_form(visit, _read_shown_rows(visit, typed), typed, {})
+
+
+def _read_shown_rows(visit: PortalRequestContext, typed: Mapping[str, str]) -> list[NoticeToHandOver]:
+    rows: list[NoticeToHandOver] = visit.signer.verify(visit.account_id, typed.get(HAND_OVER_FORM_INPUT, ""))
+    return rows
+
+
+def _is_filled_in(row: NoticeToHandOver, typed: Mapping[str, str]) -> bool:
+    way, day, note = (typed.get(f"{name}-{row['id']}", "").strip() for name in ("way", "on", "note"))
+    return bool(way or note) or day not in ("", typed.get("today"))
 
 
 async def _record_hand_over(visit: PortalRequestContext, row: NoticeToHandOver, typed: Mapping[str, str]) -> None:
@@ -55,6 +74,8 @@ async def _record_hand_over(visit: PortalRequestContext, row: NoticeToHandOver, 
 
 
 def _describe_failure(visit: PortalRequestContext, error: ApiError) -> str:
+    if error.status == 404:
+        return visit.translate("hand-over-gone")
     problem = visit.describe_error(error)
     of_fields = [text for field in error.field_errors for text in (field["what"], field["how"])]
     texts: Sequence[str | None] = of_fields or [problem["title"], problem.get("detail"), problem.get("fix")]
@@ -66,12 +87,13 @@ def _render_form(
     rows: list[NoticeToHandOver],
     typed: Mapping[str, str],
     errors: Mapping[str, str],
+    status: int = 200,
     **values: object,
 ) -> Response:
     sealed = visit.signer.sign(visit.account_id, rows)
     return visit.render_page(
         "cases/delivery/list.html",
-        422 if typed else 200,
+        status,
         rows=rows,
         sealed=sealed,
         typed=typed,
