@@ -4127,6 +4127,7 @@ class NoticeDeliveryResponse(TypedDict):
     paper: str | None
     way: Literal["cabinet", "email", "sms", "paper", "reply", "in-person", "post", "telephone", "refused", "not-found"] | None
     delivered_at: str | None
+    due: str | None
     recorded_by: str | None
     note: str | None
     sms_text: str | None
@@ -4204,10 +4205,12 @@ class NoticeToHandOver(TypedDict):
     sent_at: str
     outcomes: dict[str, Literal["accepted", "delivered", "no-address", "failed"]]
     paper: str
+    due: str | None
     application: str
     number: str
     applicant: str | None
     phone: str | None
+    language: str
     address: str | None
 
 

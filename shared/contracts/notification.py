@@ -7,12 +7,16 @@ from shared.contracts.common import CaseFact, ExplainsComplaint, Instant, Public
 
 
 class ApplicantNotified(CaseFact):
-    """The applicant was formally notified. The text is rendered from `template` and the events of the case."""
+    """The applicant was formally notified. The text is rendered from `template` and the events of the case.
+
+    `awaits_hand_over` says that a notice on `paper` was only signed so far. Its delivery is recorded separately.
+    """
 
     notice: UUID
     template: str
     channel: Literal["cabinet", "paper"]
     explains_complaint: ExplainsComplaint = False
+    awaits_hand_over: bool = False
 
 
 class ActionEscalated(CaseFact):

@@ -34,7 +34,7 @@ class NextStepResponse(BaseModel):
 def describe_next_step(case: Case, state: dict[str, Any]) -> dict[str, Any] | None:
     """Return `NextStepResponse` data, given the rest of the case's state. It is None if nothing is left to say."""
     if turns := list_applicant_turns(case):
-        action, _, due = turns[0]
+        action, due = turns[0].action, turns[0].due
         how = build_display_name_placeholder("next", f"{action}-how")
         return {**_describe("applicant", action, case.format_local_time(due) if due else None), "how": how}
     if signing := next((step for step in state["open"] if step["kind"] == "sign-contract"), None):

@@ -6,6 +6,7 @@ from typing import Literal, NamedTuple
 from uuid import UUID
 
 from services.notification.cabinet.payment_messages import find_event_prompting_bank_account_request
+from shared.calendar.term import Term
 from shared.case.case import Case
 from shared.case.conversation import list_case_messages, list_documents_awaited_from_applicant
 from shared.case.delivery.requests import (
@@ -23,6 +24,7 @@ from shared.case.money.recalculations import get_current_benefit
 from shared.contracts.commission import PaymentSentBack
 from shared.contracts.payment_details import PaymentHeld
 from shared.contracts.payment_orders import ContractPaymentReturned
+from shared.procedure.general_law import find_hearing_time_limits
 
 ApplicantAction = Literal[
     "object",
@@ -41,6 +43,7 @@ class ApplicantTurn(NamedTuple):
     action: ApplicantAction
     notice: UUID | None
     due: datetime | None = None
+    term: Term | None = None
 
 
 def list_applicant_turns(case: Case) -> list[ApplicantTurn]:
@@ -55,19 +58,24 @@ def list_applicant_turns(case: Case) -> list[ApplicantTurn]:
     ]
 
 
+def find_turn_of_notice(case: Case, notice: UUID) -> ApplicantTurn | None:
+    return next((turn for turn in list_applicant_turns(case) if turn.notice == notice), None)
+
+
 def _iter_open_hearings(case: Case) -> Iterator[ApplicantTurn]:
     for hearing in (find_open_hearing_on_grant(case), find_latest_hearing(case)):
         if hearing and hearing.is_open and not hearing.has_reply:
-            yield ApplicantTurn("object", hearing.announcement.id, hearing.object_until)
+            rule = find_hearing_time_limits(case.calendar.to_local_date(hearing.announcement.at))
+            yield ApplicantTurn("object", hearing.announcement.id, hearing.object_until, rule.object if rule else None)
 
 
 def _iter_turns_with_time_limit(case: Case) -> Iterator[ApplicantTurn]:
     if request := find_request_for_corrections(case):
-        yield ApplicantTurn("correct-documents", request.notice, request.told_due)
+        yield ApplicantTurn("correct-documents", request.notice, request.told_due, request.term)
     if request := find_request_for_documents(case):
-        yield ApplicantTurn("bring-documents", request.notice, request.told_due)
+        yield ApplicantTurn("bring-documents", request.notice, request.told_due, request.term)
     if request := find_invitation_to_sign(case):
-        yield ApplicantTurn("sign-contract", request.notice, request.told_due)
+        yield ApplicantTurn("sign-contract", request.notice, request.told_due, request.term)
 
 
 def _iter_unanswered_questions(case: Case) -> Iterator[ApplicantTurn]:

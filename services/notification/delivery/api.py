@@ -10,7 +10,7 @@ from pydantic_core import from_json
 from services.notification.delivery import projections
 from services.notification.delivery.notices import list_notices
 from services.notification.delivery.papers import build_letter
-from services.notification.delivery.queries import describe_deliveries
+from services.notification.delivery.queries import describe_deliveries, describe_task
 from services.notification.delivery.schemas import HandOverCount, NoticeDeliveryResponse, NoticeToHandOver
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -25,7 +25,6 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
 from shared.refusal import NotFound
-from shared.texts.texts import get_display_name_for_code
 from shared.web.access import allow_roles
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
@@ -48,10 +47,8 @@ async def list_notices_to_hand_over(
     after = decode_cursor(cursor, tuple[AwareDatetime, UUID]) if cursor else None
     node = get_service_node(request)
     rows = await projections.fetch_notices_to_hand_over(node, _list_offices(caller), after, limit + 1)
-    items = [
-        NoticeToHandOver(title=get_display_name_for_code("notices", item["kind"], language), **item)
-        for item in (from_json(row["item"]) for row in rows[:limit])
-    ]
+    now = await node.read_clock()
+    items = [await describe_task(node, from_json(row["item"]), now, language) for row in rows[:limit]]
     await log_data_access(request, caller, {item.application for item in items})
     last = rows[limit - 1] if rows[limit:] else None
     return Page(items=items, next=encode_cursor(last["sent_at"], last["notice"]) if last else None)

@@ -35,7 +35,10 @@ def list_hand_over_commands(case: Case, now: datetime, language: Language) -> It
             version=len(case.events) if delivery else None,
             item=str(notice.id),
             choices={"way": {way: get_display_name_for_code("notice-ways", way, language) for way in ways}},
-            present_values={"on": case.calendar.to_local_date(record.at if record else now).isoformat()},
+            present_values={
+                "on": case.calendar.to_local_date(record.at if record else now).isoformat(),
+                **({"way": record.way} if record else {}),
+            },
             example={"way": "in-person", "on": None, "note": "Example", "is_correction": True},
             summary_values={"notice": get_display_name_for_code("notices", notice.kind, language)},
         )

@@ -9,7 +9,7 @@ from uuid import UUID
 
 from services.notification.cabinet.messages import build_messages_with_trigger_events
 from services.notification.cabinet.payments import describe_grant_payment
-from services.notification.cabinet.turns import list_applicant_turns
+from services.notification.cabinet.turns import find_turn_of_notice
 from services.notification.deadline.benefit_end import calculate_reminder_period, find_end_of_standing_benefit
 from shared.case.case import Case
 from shared.case.delivery.record import Delivery, find_delivery
@@ -116,7 +116,7 @@ def does_notice_matter(case: Case, notice: Notice) -> bool:
             return _is_debt_collected(case)
         case "closure":
             return True
-    return any(turn.notice == notice.id for turn in list_applicant_turns(case))
+    return find_turn_of_notice(case, notice.id) is not None
 
 
 def _is_debt_collected(case: Case) -> bool:

@@ -6,7 +6,7 @@ from services.notification.cabinet.documents import build_letter_values
 from services.notification.cabinet.messages import get_main_result_document_code
 from services.notification.cabinet.next_step import describe_turn
 from services.notification.cabinet.titles import join_document_titles
-from services.notification.cabinet.turns import list_applicant_turns
+from services.notification.cabinet.turns import find_turn_of_notice
 from services.notification.delivery.notices import Notice
 from shared.case.case import Case
 from shared.case.disputes.complaint_period import find_decision_event
@@ -60,7 +60,7 @@ def find_paper_url(case: Case, notice: Notice) -> str:
 def build_letter(case: Case, notice: Notice, specimen: bool) -> PdfDocument:
     """Build the letter with the notice's message and what the applicant is to do."""
     message = _spell_out_question(case, notice)
-    if turn := next((turn for turn in list_applicant_turns(case) if turn.notice == notice.id), None):
+    if turn := find_turn_of_notice(case, notice.id):
         step = {language: describe_turn(case, turn, language) for language in LANGUAGES}
         message = {**message, "params": {**message["params"], "next_step": step}}
     values = build_letter_values(case, message, notice.trigger.at)

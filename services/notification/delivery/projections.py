@@ -6,6 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from services.notification.cabinet.projections import SERVICE_NAME
+from services.notification.cabinet.turns import find_turn_of_notice
 from services.notification.delivery.channels import (
     LOOP_BY_CHANNEL,
     calculate_end_of_wait,
@@ -71,16 +72,21 @@ def _list_offices(case: Case, notice: Notice) -> list[str]:
 
 def _describe_task(case: Case, notice: Notice) -> dict[str, Any]:
     applicant, corrected = case.registered.applicant, case.corrected_fields
+    turn = find_turn_of_notice(case, notice.id)
     return {
         "id": str(notice.id),
         "kind": notice.kind,
         "sent_at": case.format_local_time(notice.trigger.at),
         "outcomes": find_channel_outcomes(case, notice.id),
         "paper": find_paper_url(case, notice),
+        "due": case.format_local_time(turn.due) if turn and turn.due else None,
+        "term": turn.term.model_dump() if turn and turn.term else None,
+        "edition": case.digest,
         "application": case.subject,
         "number": case.registered.number,
         "applicant": corrected.get("applicant.name", applicant.name.text),
         "phone": corrected.get("applicant.phone", applicant.phone.text) or None,
+        "language": corrected.get("applicant.language") or applicant.language,
         "address": get_applicant_address(case),
     }
 

@@ -33,6 +33,7 @@ class NoticeDeliveryResponse(TrackedNotice):
     paper: str | None = Field(description="The API path of the PDF to hand over, if one is needed")
     way: NoticeWay | None
     delivered_at: AwareDatetime | None = Field(description="Of an official's record, only the day is known")
+    due: AwareDatetime | None = Field(description="The applicant's deadline, while their reply is awaited")
     recorded_by: str | None = Field(description="The name of the official who recorded it")
     note: str | None
     sms_text: str | None = Field(description="Only in a demo, which sends no SMS")
@@ -42,10 +43,12 @@ class NoticeToHandOver(TrackedNotice):
     """A notice that has reached nobody, with the applicant's contacts."""
 
     paper: str = Field(description="The API path of the PDF to hand over")
+    due: AwareDatetime | None = Field(description="The applicant's deadline if it is delivered today")
     application: UUID
     number: str
     applicant: str | None
     phone: str | None
+    language: str
     address: str | None
 
 

@@ -29,6 +29,7 @@ class ApplicantNotice(Aggregate):
         channel: NoticeChannel
         at: datetime
         explains_complaint: bool = False
+        awaits_hand_over: bool = False
 
     @staticmethod
     def create_id(notice: UUID) -> str:
@@ -45,10 +46,12 @@ class ApplicantNotice(Aggregate):
         channel: NoticeChannel,
         at: datetime,
         explains_complaint: bool = False,
+        awaits_hand_over: bool = False,
     ) -> None:
         self.notice, self.application, self.step = notice, application, step
         self.outcome, self.template, self.channel, self.at = outcome, template, channel, at
         self.explains_complaint = explains_complaint
+        self.awaits_hand_over = awaits_hand_over
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {"notice.sent": ApplicantNotice.Sent}

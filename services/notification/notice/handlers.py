@@ -10,11 +10,13 @@ from services.notification.notice.commands import RecordApplicantNotification
 from services.notification.notice.domain import ApplicantNotice, NoticeChannel, derive_notice_id
 from shared.case import refusals
 from shared.case.case import Case
+from shared.case.delivery.guard import is_delivery_required
 from shared.case.disputes.complaint_period import find_decision_event
 from shared.case.disputes.hearing_guard import require_no_open_hearing_on_decision
 from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
+from shared.case.people.notice_channels import can_notify_applicant_online
 from shared.case.people.officials import load_official_name
 from shared.case.progress import OpenStep
 from shared.contracts.notification import ApplicantNotified
@@ -106,10 +108,20 @@ async def record_notice_to_applicant(
         kind, outcome = get_reported_step_kind_and_outcome(case, opened.step)
         is_explained = outcome in DECISION_OUTCOMES and await _will_notice_say_how_to_complain(work, case, at)
         template = f"{kind}-{outcome}"
+        is_awaited = channel == "paper" and await _is_hand_over_still_to_come(work, case, at)
         work.save_aggregate(
-            ApplicantNotice(notice, case.application, opened.step.code, outcome, template, channel, at, is_explained)
+            ApplicantNotice(
+                notice, case.application, opened.step.code, outcome, template, channel, at, is_explained, is_awaited
+            )
         )
     return str(notice)
+
+
+async def _is_hand_over_still_to_come(work: UnitOfWork, case: Case, at: datetime) -> bool:
+    """A notice that is signed now cannot have been printed yet. A backdated one states that it was given earlier."""
+    return (
+        at >= work.now and await is_delivery_required(work, case) and not await can_notify_applicant_online(work, case)
+    )
 
 
 async def _will_notice_say_how_to_complain(work: UnitOfWork, case: Case, at: datetime) -> bool:

@@ -5,6 +5,7 @@ from logging import WARNING
 from uuid import UUID
 
 from services.notification.cabinet.messages import build_applicant_messages
+from services.notification.cabinet.turns import find_turn_of_notice
 from services.notification.mail.domain import EmailDelivery
 from services.notification.mail.loop import PendingMessageSender
 from services.notification.mail.metrics import CHANNEL_COUNTERS
@@ -14,7 +15,7 @@ from services.notification.sms.api import build_report_url
 from services.notification.sms.kannel import SmsSendFailed, send_sms
 from services.notification.sms.projections import count_sms_of_last_day, fetch_pending_sms
 from services.notification.sms.rules import SmsRules, load_sms_rules
-from services.notification.sms.selection import find_mobile_number, find_turn, is_still_current
+from services.notification.sms.selection import find_mobile_number, is_still_current
 from services.notification.sms.texts import compose_sms_text
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -90,6 +91,6 @@ async def _compose_if_current(work: UnitOfWork, case: Case, message_id: UUID) ->
     message = next((one for one in build_applicant_messages(case) if one["id"] == str(message_id)), None)
     if message is None or not is_still_current(case, message):
         return None
-    if (turn := find_turn(case, message)) and turn.due and turn.due < work.now:
+    if (turn := find_turn_of_notice(case, message_id)) and turn.due and turn.due < work.now:
         return None
     return await compose_sms_text(work, case, message)

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from services.notification.cabinet.turns import ApplicantTurn, list_applicant_turns
+from services.notification.cabinet.turns import find_turn_of_notice
 from services.notification.mail.notices import NEW_EMAIL_ADDRESS_DISTRUST_PERIOD
 from services.notification.sms.rules import KAZAKH_MOBILE_PATTERN
 from shared.case.case import Case
@@ -50,11 +50,7 @@ def is_still_current(case: Case, message: dict[str, Any]) -> bool:
     event = case.events.get(UUID(message["id"]))
     if event and isinstance(event.body, GrantStopped):
         return event is find_active_decision_to_stop_benefit(case)
-    return message["template"] not in REQUEST_TEMPLATES or find_turn(case, message) is not None
-
-
-def find_turn(case: Case, message: dict[str, Any]) -> ApplicantTurn | None:
-    return next((turn for turn in list_applicant_turns(case) if str(turn.notice) == message["id"]), None)
+    return message["template"] not in REQUEST_TEMPLATES or find_turn_of_notice(case, UUID(message["id"])) is not None
 
 
 def find_corrections_cutoff(case: Case, message: UUID) -> datetime | None:

@@ -6,8 +6,9 @@ from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from services.notification.cabinet.renderer import SENTENCE_BREAK_PATTERN
+from services.notification.cabinet.turns import find_turn_of_notice
 from services.notification.mail.contact import load_applicant_contact
-from services.notification.sms.selection import find_corrections_cutoff, find_turn, is_excluded_from_sms
+from services.notification.sms.selection import find_corrections_cutoff, is_excluded_from_sms
 from shared.case.case import Case
 from shared.case.people.offices import load_office_details
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -40,7 +41,7 @@ def fill_sms_text(text: str, number: str, due: datetime | None, phone: str | Non
 
 def _find_due(case: Case, message: dict[str, Any]) -> datetime | None:
     """Return the local deadline of the applicant's turn or, once that is over, the one that the message states."""
-    if turn := find_turn(case, message):
+    if turn := find_turn_of_notice(case, UUID(message["id"])):
         return turn.due and turn.due.astimezone(ZoneInfo(case.edition.act.zone))
     stated = message["params"].get("until") or message["params"].get("due")
     return datetime.fromisoformat(stated) if stated else None

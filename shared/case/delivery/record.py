@@ -85,7 +85,7 @@ def _iter_deliveries(case: Case, notice: UUID) -> Iterator[tuple[CaseEvent, Noti
                 yield event, "email", event.at
             case SmsDelivered():
                 yield event, "sms", event.at
-            case ApplicantNotified(channel="paper") | ResultIssued(channel="paper"):
+            case ApplicantNotified(channel="paper", awaits_hand_over=False) | ResultIssued(channel="paper"):
                 yield event, "paper", event.at
             case AnnouncementDelivered() | RevocationNoticeDelivered():
                 stated.append((event, "paper", body.told_at))

@@ -16,7 +16,7 @@ from shared.contracts.commission import ContractDrawn
 
 @dataclass(frozen=True, slots=True)
 class ApplicantRequest:
-    """`due` is the deadline that the notice states. `term` is None if that is a fixed day."""
+    """`due` is the deadline that the notice states. `term` is the time that it gives."""
 
     case: Case
     notice: UUID
@@ -27,11 +27,9 @@ class ApplicantRequest:
     def _count_from(self, told_at: datetime) -> datetime | None:
         """Return the deadline of a person who was told at this time. It is never earlier than the stated one."""
         calendar = self.case.calendar
-        if self.due is None or calendar.to_local_date(told_at) == calendar.to_local_date(self.sent_at):
+        if not (self.due and self.term) or calendar.to_local_date(told_at) == calendar.to_local_date(self.sent_at):
             return self.due
-        days = (calendar.to_local_date(self.due) - calendar.to_local_date(self.sent_at)).days
-        term = self.term or Term(days=max(days, 1))
-        return max(self.due, compute_applicant_deadline(told_at, term, calendar).at)
+        return max(self.due, compute_applicant_deadline(told_at, self.term, calendar).at)
 
     @property
     def told_due(self) -> datetime | None:
@@ -79,5 +77,7 @@ def _find_open_step(case: Case, kind: str) -> OpenStep | None:
 
 def _build_request(case: Case, opened: OpenStep, notice: UUID) -> ApplicantRequest:
     sent_at = max((event.at for event in opened.dependencies), default=case.registered.happened_at)
-    term = None if opened.until else case.get_time_limit(opened.action)
-    return ApplicantRequest(case, notice, sent_at, case.get_step_deadline(opened.step.code), term)
+    due, term = case.get_step_deadline(opened.step.code), case.get_time_limit(opened.action)
+    if due and opened.until:  # A fixed day gives as many days as were left.
+        term = Term(days=max((case.calendar.to_local_date(due) - case.calendar.to_local_date(sent_at)).days, 1))
+    return ApplicantRequest(case, notice, sent_at, due, term)

@@ -27,9 +27,9 @@ answer-expert-how:
   en: Answer in your personal cabinet. If you have none, the counter gives you a code to log in.
 sign-contract: {kk: Шартқа қол қойыңыз, ru: Подпишите договор, en: Sign the contract}
 sign-contract-how:
-  kk: Оған жеке кабинетте, ал өтініш қағазда берілсе, мекеменің кеңсесінде де қол қоюға болады.
-  ru: Его подписывают в личном кабинете, а если заявление подано на бумаге, то и в канцелярии учреждения.
-  en: You can sign it in your personal cabinet or, if you applied on paper, at the office's chancellery.
+  kk: Шартқа жеке кабинетте, ал өтініш қағазда берілсе, мекеменің кеңсесінде де қол қоюға болады.
+  ru: Договор подписывают в личном кабинете, а если заявление подано на бумаге, то и в канцелярии учреждения.
+  en: You can sign the contract in your personal cabinet or, if you applied on paper, at the office's chancellery.
 give-account: {kk: Ақшаны қайда жіберу керегін хабарлаңыз, ru: "Сообщите, куда отправить деньги", en: Tell us where to send the money}
 give-account-how:
   kk: Мекемеге келіп, шотыңызды хабарлаңыз немесе растаңыз.

@@ -48,15 +48,14 @@ async def test_pages_refuse_only_after_the_clerk_has_handed_over(installation):
 
         await clerk.goto("/work")
         await clerk.follow("a", "Notices to hand over: 2")
+        assert clerk.read("#hand-overs").count("If delivered today, due 13 March") == 2
         assert len(clerk.select("#hand-overs a[href*=tel:]")) == 2
         assert " ".join(extract_pdf_text(await clerk.download("a", "Print all")).split()).count(REASONS) == 2
         first, second = (
             clerk.find(f"a[href*={case.driver.application}/notices]").get("href").rpartition("/")[2]
             for case in (told, lost)
         )
-        await clerk.submit(
-            {f"way-{first}": "post", f"on-{first}": "2026-03-10", f"way-{second}": "not-found"}, status=422
-        )
+        await clerk.submit({"rest": "post", f"on-{first}": "2026-03-10", f"way-{second}": "not-found"}, status=422)
         assert ("A note is needed" in clerk.read("#errors"), len(clerk.select("#hand-overs select"))) == (True, 1)
         await clerk.submit({f"note-{second}": "Көшіп кеткен"})
         assert "There is nothing to hand over" in clerk.read()
@@ -72,3 +71,8 @@ async def test_pages_refuse_only_after_the_clerk_has_handed_over(installation):
         await clerk.follow("[data-command=correct-hand-over]")
         await clerk.submit({"way": "retracted", "note": "Басқа жол"})
         assert "has not reached the applicant" in clerk.read("#undelivered")
+
+        await clerk.goto(f"/cases/{scripted.driver.application}/notify")
+        await clerk.submit({"channel": "paper"})
+        await clerk.goto("/hand-overs")
+        assert "Decision on the application" in clerk.read_row(f"/cases/{scripted.driver.application}")

@@ -61,12 +61,14 @@ def _read_shown_rows(visit: PortalRequestContext, typed: Mapping[str, str]) -> l
 
 def _is_filled_in(row: NoticeToHandOver, typed: Mapping[str, str]) -> bool:
     way, day, note = (typed.get(f"{name}-{row['id']}", "").strip() for name in ("way", "on", "note"))
-    return bool(way or note) or day not in ("", typed.get("today"))
+    return bool(way or note or typed.get("rest")) or day not in ("", typed.get("today"))
 
 
 async def _record_hand_over(visit: PortalRequestContext, row: NoticeToHandOver, typed: Mapping[str, str]) -> None:
     """The command changes nothing if it is repeated, so the form needs no key of its own."""
     body = {name: typed.get(f"{name}-{row['id']}", "").strip() or None for name in ("way", "on", "note")}
+    if not (body["way"] or body["note"]):  # A row with a note may say that it was not delivered.
+        body["way"] = typed.get("rest")
     if not (body["way"] and body["on"]):
         raise ApiError(422, {"title": visit.translate("hand-over-incomplete")})
     path = f"/api/notification/v1/applications/{row['application']}/notices/{row['id']}/hand-over"

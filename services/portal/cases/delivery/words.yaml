@@ -4,7 +4,6 @@ hand-over-count: {kk: "Тапсыру керек хабарламалар: {0}",
 hand-over-how: {kk: "Бұл хабарламалар ешкімге жеткен жоқ. Өтініш берушінің мерзімі тапсырылған күннен басталады.", ru: "Эти уведомления ни до кого не дошли. Срок заявителя пойдёт со дня вручения.", en: "These notices have reached nobody. The applicant's time runs from the day of delivery."}
 hand-over-none: {kk: "Тапсыратын хабарлама жоқ.", ru: "Вручать сейчас нечего.", en: "There is nothing to hand over."}
 hand-over-print-all: {kk: "Бәрін басып шығару ({0})", ru: "Напечатать все ({0})", en: "Print all ({0})"}
-hand-over-contacts: {kk: "Телефоны және мекенжайы", ru: "Телефон и адрес", en: "Telephone and address"}
 hand-over-notice: {kk: "Хабарлама", ru: "Уведомление", en: "Notice"}
 hand-over-way: {kk: "Қалай тапсырылды", ru: "Как вручено", en: "How it was delivered"}
 hand-over-day: {kk: "Күні", ru: "День", en: "Day"}
@@ -31,3 +30,6 @@ your-turn: {kk: "Сіздің кезегіңіз", ru: "Нужно ваше де
 hearing-decided-undelivered: {kk: "Шешім қабылданды. Алдын ала шешімнің тапсырылғаны жазылмаған.", ru: "Решение принято. Вручение предварительного решения не записано.", en: "The decision was made. No delivery of its announcement is recorded."}
 delivery-sms-no-address: {kk: "бұл нөмірге SMS жіберілмейді", ru: "на этот номер SMS не отправляют", en: "the number takes no SMS"}
 hand-over-gone: {kk: "Бұл хабарламаны енді тапсырудың қажеті жоқ", ru: "Это уведомление больше не нужно вручать", en: "This notice no longer needs handing over"}
+hand-over-due: {kk: "Бүгін тапсырылса, мерзімі: {0}", ru: "Если вручить сегодня, срок: {0}", en: "If delivered today, due {0}"}
+hand-over-rest: {kk: "Қалған жолдардың бәрі", ru: "Все остальные строки", en: "All other rows"}
+delivery-due: {kk: "Өтініш берушінің мерзімі: {0}", ru: "Срок заявителя: {0}", en: "The applicant's deadline: {0}"}
