@@ -117,7 +117,9 @@ class PlainPage:
         fields = [*select_elements(form, "[name]"), *self.select(f"[name][form={form.get('id')}]")]
         is_validated = "formnovalidate" not in pressed.attrib
         values = _fill_fields([f for f in fields if f is pressed or not _is_button(f)], answers, is_validated)
-        assert form.get("method") != "post" or "action" in form.attrib, "portal.js needs the form's action"
+        assert "action" in form.attrib or not select_elements(form, "[data-resends]"), (
+            "portal.js needs the form's action"
+        )
         url = self.response.url.join(form.get("action", ""))
         if form.get("method") != "post":
             response = await self.http.get(url, params=values)
