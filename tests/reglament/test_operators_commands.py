@@ -90,8 +90,9 @@ class TestExplain:
             ("ApplicationRegistered", "§5.1"),
             ("ApplicationRefused", "§5.2"),
             ("ApplicantNotified", "§5.2"),
+            ("NoticeShown", None),
         ]
-        registered, refusal, notified = report["facts"]
+        registered, refusal, notified, _ = report["facts"]
         assert refusal["rests_on"] == [registered["id"]]
         assert notified["rests_on"] == [refusal["id"]]
 
@@ -152,8 +153,9 @@ class TestDiagnosticCommands:
         assert (report["clean"], report["differences"]) == (True, [])
         assert report["journal"] == {"reconciled": True, "unsettled": 0}
         # Intake: the calendar, 13 editions, the registration and the refusal; a name and a notice of the new password
-        # for each of thirteen officials; the applicant's password and opened cabinet. Notification: the notice.
-        assert (report["facts"]["intake"], report["facts"]["notification"]) == (44, 1)
+        # for each of thirteen officials; the applicant's password and opened cabinet. Notification: the notice
+        # and its delivery.
+        assert (report["facts"]["intake"], report["facts"]["notification"]) == (44, 2)
 
     async def test_verify_prints_a_difference_and_exits_with_1(self, demo: RunningDemo) -> None:
         store = EmbeddedPostgres(demo.system.home).build_database_dsn(get_database_name("notification"))

@@ -46,7 +46,7 @@ async def test_open_page_asks_the_applicant_to_answer_an_expert(installation, vi
         await expert.submit({"text": "Образец испытан?"}, "Задать вопрос заявителю")
         await page.get_by_label("Ваш ответ эксперту").fill("Да")
         card = await page.locator("section.now").inner_text()
-        assert "Эксперт задал вам вопрос" in card
+        assert "Ответьте на вопрос эксперта" in card
         assert "ничего не нужно" not in card
         await page.get_by_role("button", name="Ответить эксперту").click()
         await page.locator("section.now").get_by_text("От вас сейчас ничего не нужно").wait_for()

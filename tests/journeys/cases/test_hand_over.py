@@ -2,6 +2,7 @@
 
 import httpx
 
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.browser.plain_page import PlainPage
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.disputes.short_cases import REGISTRATION
@@ -37,8 +38,10 @@ async def test_pages_refuse_only_after_the_clerk_has_handed_over(installation):
     told, lost, scripted = [await announce_to_stranger(installation) for _ in range(3)]
     await told.set_clock("2026-03-11 10:00")
     assert (await scripted.refuse())["code"] == "accepted"  # The policy is off, so a program is not held back.
+    account = told.driver.stage.accounts["clerk"]  # Their usual token has the offices of other tests too.
+    grant = AccountRoleGrant(role=Role.CHANCELLERY, provider=told.driver.stage.provider_code)
     async with (
-        open_portal(installation, await told.get_client("register")) as of_clerk,
+        open_portal(installation, installation.make_client(account, grant)) as of_clerk,
         open_portal(installation, await told.get_client("determine")) as of_head,
     ):
         clerk, head = PlainPage(of_clerk), PlainPage(of_head)
@@ -52,7 +55,7 @@ async def test_pages_refuse_only_after_the_clerk_has_handed_over(installation):
         assert len(clerk.select("#hand-overs a[href*=tel:]")) == 2
         assert " ".join(extract_pdf_text(await clerk.download("a", "Print all")).split()).count(REASONS) == 2
         first, second = (
-            clerk.find(f"a[href*={case.driver.application}/notices]").get("href").rpartition("/")[2]
+            clerk.find(f"a[href*={case.driver.application}/notices]").get("href").split("/")[-2]
             for case in (told, lost)
         )
         await clerk.submit({"rest": "post", f"on-{first}": "2026-03-10", f"way-{second}": "not-found"}, status=422)

@@ -68,6 +68,7 @@ NOT_ADDRESSED_TO_A_CASE = {
 COMMANDS_THAT_STEP_ASIDE = {"/api/expertise/v1/expertises/{application}/conflicts"}
 SCAN_FORM = {"properties": {"file": {"format": "file"}}}
 VALID_FIELDS = {
+    "way": "in-person",
     "digest": "0" * 64,
     "ground": "death",
     "step": "household",

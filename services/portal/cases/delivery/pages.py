@@ -146,6 +146,6 @@ async def fetch_deliveries(
 
 ROUTES: tuple[PageRoute, ...] = (
     (LIST_PATH, hand_over_page, GET_AND_POST),
-    (f"{LIST_PATH}/papers", download_papers_of_page, ()),
-    ("/cases/{application:uuid}/notices/{notice:uuid}", download_paper_of_notice, ()),
+    (f"{LIST_PATH}/paper", download_papers_of_page, ()),
+    ("/cases/{application:uuid}/notices/{notice:uuid}/paper", download_paper_of_notice, ()),
 )
