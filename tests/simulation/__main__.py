@@ -36,6 +36,9 @@ def print_summary(seeds: range, outcomes: list[Outcome]) -> None:
     print(
         f"{len(ran)} of the {len(known)} kinds of command ran. These never did: {', '.join(sorted(known - set(ran)))}"
     )
+    print("Histories that met each situation of a notice:")
+    for situation, count in sorted(Counter(one for outcome in outcomes for one in outcome.situations).items()):
+        print(f"{count:6} {situation}")
 
 
 def parse_count(text: str) -> int:

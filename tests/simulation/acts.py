@@ -6,6 +6,7 @@ from typing import Any
 
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import PublishedEdition, parse_edition
+from tests.procedure.builders import BLANK_NAMES, build_action
 from tests.support.law_today import shorten_hardship, take_over_procedure
 
 PROVIDER = "simulated"
@@ -22,6 +23,7 @@ SOURCE_BY_KIND = {
 Its `four-months` runs on into the next year. A `calculated` benefit runs for four months too, so that it has
 provisional ones.
 """
+FEE_STEP = "fee"
 CALLS = (
     {"code": "autumn", "opens": "2026-11-02T09:00:00", "closes": "2026-11-06T18:00:00", "tenge": "1800000"},
     {"code": "winter", "opens": "2026-12-01T09:00:00", "closes": "2026-12-23T18:00:00", "tenge": "1800000"},
@@ -45,6 +47,8 @@ def build_edition(kind: str) -> PublishedEdition:
         _shorten_targeted_assistance(procedure)
     if kind == "competition":
         procedure["calls"]["announced"] = [procedure["calls"]["announced"][0] | call for call in CALLS]
+    if kind == "grant":
+        _add_requests_for_documents(procedure)
     if kind != "benefit":
         act.pop("units", None)
         act.pop("offices", None)
@@ -60,6 +64,17 @@ def _shorten_targeted_assistance(procedure: dict[str, Any]) -> None:
     procedure["actions"] = [register, income, decision, notice]
     procedure["refusal_grounds"] = [ground for ground in procedure["refusal_grounds"] if "shown_by" not in ground]
     procedure["gives"]["what"][0]["until"] = "add_months(received, 3)"
+
+
+def _add_requests_for_documents(procedure: dict[str, Any]) -> None:
+    """Let the check ask for corrections, and make an admitted applicant bring a receipt."""
+    procedure["corrections"] = {"during": "check", "role": "executor", "term": {"working_days": 2}, "assumed": True}
+    procedure["documents"].append({"code": "receipt", "title": BLANK_NAMES, "required": False, "assumed": True})
+    [sending] = [step for action in procedure["actions"] for step in action["steps"] if step["kind"] == "send"]
+    fee = {"code": FEE_STEP, "kind": "bring", "role": "applicant", "documents": ["receipt"], "after": sending["after"]}
+    sending["after"] = [FEE_STEP]
+    time_limit = {"term": {"working_days": 3}, "from": {"first": "check"}}
+    procedure["actions"].insert(2, build_action(FEE_STEP, fee) | time_limit)
 
 
 def build_amended_edition(kind: str, number: int) -> PublishedEdition:

@@ -6,6 +6,7 @@ from datetime import date
 from decimal import Decimal
 
 from tests.simulation.acts import PROVIDER
+from tests.simulation.hand_overs import fetch_hand_overs
 from tests.simulation.invariants import audit
 from tests.simulation.moves import Move
 from tests.simulation.office import BUDGET_YEARS, COMMISSION, POVERTY_LINES
@@ -62,7 +63,7 @@ class Ending:
         for _ in range(MAX_STEPS_PER_CASE):
             if (progress := (await self.world.load(case)).progress).ended:
                 return
-            if await self._settle_request() or await self._do_next_step(case):
+            if await self._settle_request() or await self._do_next_step(case) or await self._hand_over_notice():
                 continue
             if (waits := waits + 1) > MAX_WAITS_PER_CASE:
                 break
@@ -87,6 +88,15 @@ class Ending:
             if await self._do(await self.progress.find_next_step(other, ("admit", "send-materials"))):
                 return True
         return False
+
+    async def _hand_over_notice(self) -> bool:
+        """The clerk knows only the list, so a case that waits for an unlisted notice is stuck."""
+        if not (rows := await fetch_hand_overs(self.world)):
+            return False
+        place = f"notification {self.world.find_case(rows[0]['application']).name}"
+        step = await self.progress.find_command("official", place, ("record-hand-over",), [rows[0]["id"]])
+        require(await self._do(step), "stuck hand-over", f"no command at {place} records the {rows[0]['kind']}")
+        return True
 
     async def _name_executor(self, kind: str, official: str) -> None:
         """`separate-duties` may bar the present executor, and a call's applications must reach one sitting together."""

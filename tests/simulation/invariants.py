@@ -19,6 +19,7 @@ from shared.case.money.payment_status import get_granted_benefit
 from shared.case.money.revocable_sum import calculate_revocable_sum
 from shared.contracts.topics import SERVICES
 from tests.simulation.facts import FACT_BY_COMMAND
+from tests.simulation.hand_overs import check_deliveries
 from tests.simulation.model.ledger import Fact
 from tests.simulation.office import COMMISSION, EXPERTS, INTAKE, Json
 from tests.simulation.player import Player
@@ -72,6 +73,8 @@ async def audit(player: Player, is_final: bool = False) -> list[Chain]:
     for audited in cases:
         await _check_sitting_agrees(world, audited)
         _check_cabinet_agrees(audited)
+        if player.mail.state or is_final:
+            await check_deliveries(player.notices, audited.known)
     for chain in chains:
         _check_chain_stops_as_a_whole(chain)
         await _compare_with_model(player, chain, is_final)

@@ -11,7 +11,7 @@ MAX_LINE_LENGTH = 1000
 @dataclass(frozen=True)
 class Move:
     """A command, or one of the other things that can happen: `wait`, `policy`, `edition`, `calendar`, `bank`, `repeat`,
-    `figure`, `mci`, `take-over` or `spend`.
+    `figure`, `mci`, `take-over`, `spend`, `mail` or `cabinet`.
 
     - `do`: the command's name in `GET …/commands`.
     - `at`: the place that offers it, such as `intake A` or `payments`. See `World.find_place`.

@@ -17,8 +17,11 @@ from tests.simulation.acts import PROVIDER, build_amended_edition
 from tests.simulation.bank import Bank
 from tests.simulation.facts import Reporter
 from tests.simulation.forms import LARGEST_GRANT, PEOPLE, SMALLEST_SUM, Variations, fill_plainly
+from tests.simulation.hand_overs import check_blocked_cases
 from tests.simulation.journal import JournalWatcher
+from tests.simulation.mail import MailServer
 from tests.simulation.moves import Move
+from tests.simulation.notices import NoticeRecord
 from tests.simulation.office import INTAKE, Json
 from tests.simulation.takeover import decide_waiting_reversals, import_rows, reverse_spending
 from tests.simulation.violations import Violation, require
@@ -27,6 +30,7 @@ from tests.support.body_schemas import find_body_violations
 
 MAX_INPUTS_TRIED = 200
 TAKEOVER_LAGS = 4
+PASSWORD = "of their own choice"
 COMMANDS_THAT_MAY_REPEAT_AN_ENTRY = {
     "vote", "score", "discuss", "propose-help", "propose-sum", "opine", "complete-contract", "object-to-sheet",
 }  # fmt: skip
@@ -64,18 +68,27 @@ class Player:
     editions: int = 0
     has_corrected_mci: bool = False
 
+    def __post_init__(self) -> None:
+        self.mail = MailServer(self.world)
+        self.notices = NoticeRecord(self.world, self.mail)
+
     async def play(self, move: Move, offer: Json | None = None) -> bool:
         """Make the move and return whether it happened. Pass its `offer` if it was fetched in the present state."""
         system = self.world.office.system
         system.advance_clock(minutes=1)
         if self.world.today not in self.world.days:
             self.world.days.append(self.world.today)
-        if move.at and not (offer := offer or await self.find_offer(move)):
+        if move.at and not offer:
+            offer = await self.find_offer(move)
+        await check_blocked_cases(self.notices)
+        if move.at and not offer:
             return False
         system.failpoint, was_settled = move.crash or None, system.is_settled
         has_happened = await (self._send_command(move, offer) if offer else self._make_other_move(move))
         await (system.lag(Random(move.lag)) if move.lag else system.settle())
         system.failpoint = None
+        system.undelivered_numbers.clear()
+        await self.mail.run_mail_loop()
         await self._catch_up(move.name, was_settled)
         return has_happened
 
@@ -89,6 +102,7 @@ class Player:
         if system.logged_errors:
             raise Violation("logged-error", system.logged_errors[0])
         await self.reporter.report_events()
+        await self.notices.follow_events()
         if system.is_settled:
             await self.journal.check(self.world)
             await self.bank.pay_new_orders(was_settled)
@@ -149,6 +163,7 @@ class Player:
         response = await self._send(move, offer, body)
         if response.is_success:
             self.sent.append(SentCommand(move, offer, body, system.clock.at))
+            self.notices.note_command(move, offer, body)
             await self.reporter.report_command(move, offer, body)
             if is_step and head == await store.get_head_position():
                 raise Violation("command-without-effect", f"{move.do} was accepted and did nothing")
@@ -160,6 +175,9 @@ class Player:
         self.refusals[move.do, code] += 1
         if was_settled:
             self.reporter.report_refusal(move, offer, body, problem["code"])
+            if problem["code"] == "notice-not-delivered-yet":
+                system.undelivered_numbers.update(problem["params"]["numbers"].split(", "))
+                await check_blocked_cases(self.notices)
         needs_backdating = any(error.get("pointer") in ("/at", "/told_at") for error in problem.get("errors") or ())
         must_fit = was_settled and not (needs_backdating or move.do in COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT)
         if (
@@ -221,6 +239,7 @@ class Player:
         if not (await self._send(move, offer, body)).is_success:
             return False
         self.sent.append(SentCommand(move, offer, body, self.world.office.system.clock.at))
+        self.notices.note_command(move, offer, body)
         await self.reporter.report_command(move, offer, body)
         await self.settle()
         was_undone = needs_confirmation(offer) or any(sent.move.do == "undo-sent-back" for sent in self.sent)
@@ -235,6 +254,19 @@ class Player:
         body = {"working_days" if is_off else "days_off": [day], "source": "An invented resolution"}
         await office.command("operator", f"{path}/amendments", body)
         await office.system.follow_calendar()
+        self.notices.moved_days.add(date.fromisoformat(day))
+
+    async def _open_cabinet(self, name: str) -> bool:
+        """Let the case's applicant choose a password with the operator's code."""
+        case = self.world.cases.get(name)
+        if case is None or case.applicant in self.notices.cabinets:
+            return False
+        office = self.world.office
+        holder = {"number": (await self.world.load(case, "intake")).registered.applicant.number.text}
+        code = (await office.command("operator", f"{INTAKE}/accounts/codes", holder))["code"]
+        await office.command("operator", f"{INTAKE}/accounts/passwords", holder | {"code": code, "password": PASSWORD})
+        self.notices.cabinets[case.applicant] = self.world.today
+        return True
 
     async def _make_other_move(self, move: Move) -> bool:
         office = self.world.office
@@ -249,6 +281,11 @@ class Player:
                 )
                 self.reporter.was_four_eyes_on |= policy == "four-eyes" and is_on
                 self.reporter.tell("switch_policy", is_late=True, **move.enter)
+                self.notices.switch_policy(policy, is_on)
+            case "mail":
+                self.mail.state = move.enter["server"]
+            case "cabinet":
+                return await self._open_cabinet(move.item)
             case "edition":
                 self.editions += 1
                 self.reporter.tell("amend_act", **{move.enter["of"]: self.editions})

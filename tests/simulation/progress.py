@@ -12,7 +12,7 @@ from tests.simulation.player import Player, needs_confirmation
 from tests.simulation.world import KnownCase
 
 FORWARD_COMMANDS = (
-    "resume-case", "correct-package", "admit", "propose-people", "copy-people", "send-materials",
+    "resume-case", "correct-package", "admit", "bring-documents", "propose-people", "copy-people", "send-materials",
     "conclude", "opine", "name-experts", "pass-on", "file-report", "inquire", "compute-income",
     "sign-contract", "record-signature", "complete-contract", "notify", "pay-list", "grant-service",
     "answer-objections", "announce-vote", "approve-protocol", "sign-protocol", "draw-protocol",

@@ -18,6 +18,7 @@ from tests.simulation.player import COMMANDS_THAT_CHOOSE_A_BENEFIT, Player, need
 from tests.simulation.progress import ACTORS_BY_STEP_KIND, FORWARD_COMMANDS, LAST_RESORT_COMMANDS, OFFICIALS, Progress
 from tests.simulation.system import FAILPOINTS
 from tests.simulation.takeover import choose_row
+from tests.simulation.time_limits import CABINET_CHANCE, MAIL_STATES, STORIES, TimeLimitStory, choose_email
 from tests.simulation.typed_fields import choose_typed_answers
 from tests.simulation.undoing import UNDOING_COMMANDS
 from tests.simulation.world import LAST_DAY, KnownCase
@@ -56,6 +57,9 @@ LATER_PROPOSALS = ("180000", "180000", "180000", "550000")
 UNDO_CHANCE = 0.15
 EVALUATION_CHANCE = 0.25
 DETOUR_CHANCE = 0.6
+DELIVERY_CHANCE = 0.5
+HAND_OVER_CHANCE = 0.3
+TIME_LIMIT_STORIES = 2
 SERVICE_BY_EXPERTS_DETOUR = {"ask-applicant": "intake", "answer-expert": "intake", "keep-draft": "expertise"}
 WEIGHT_BY_COMMAND = {
     **dict.fromkeys(("write-to-office", "write-to-applicant", "add-note", "request-document", "give-code"), 0.01),
@@ -87,6 +91,8 @@ class Scheduler:
         self.kinds = self.random.choices(
             list(KIND_WEIGHTS), list(KIND_WEIGHTS.values()), k=self.random.choice((1, 1, 2))
         )
+        self.channels = Random(f"{self.seed} channels")
+        self.has_deliveries = self.channels.random() < DELIVERY_CHANCE
         self.formulas = Random(f"{self.seed} formulas")
         if self.formulas.random() < CALCULATED_CHANCE:
             self.kinds[0] = "calculated"
@@ -100,6 +106,9 @@ class Scheduler:
         for policy in POLICIES:
             if self.random.random() < 0.2:
                 yield Move("policy", enter={policy: True}), None
+        if self.has_deliveries:
+            yield Move("policy", enter={"delivery": True}), None
+            yield Move("mail", enter={"server": self.channels.choice(MAIL_STATES)}), None
         if days := self.random.choice((0, 0, 30, 50)):
             yield Move("wait", enter={"days": days}), None
         if self.takeovers.random() < TAKEOVER_CHANCE:
@@ -115,6 +124,9 @@ class Scheduler:
                         yield self._add_faults(move), offer
             if len(self.player.sent) - count < MIN_COMMANDS_PER_ROUND and len(self.player.sent) < enough:
                 yield self._register("direct"), None  # Little is left to do in the other cases.
+        for story in self.channels.sample(STORIES, TIME_LIMIT_STORIES) if self.has_deliveries else ():
+            async for move in TimeLimitStory(self.progress, self.channels, story).choose_moves():
+                yield move if move.name else self._add_faults(move), None
         if self.random.random() < EVALUATION_CHANCE:
             async for move, offer in choose_evaluation_moves(self.progress, self.random):
                 yield self._add_faults(move), offer
@@ -125,6 +137,8 @@ class Scheduler:
             for _ in range(self.random.choice((2, 3) if kind == "competition" else (1, 1, 1, 2))):
                 yield self._register(kind), None
         for case in list(self.world.cases.values()):
+            if self.has_deliveries and case.kind != "list" and self.channels.random() < CABINET_CHANCE:
+                yield Move("cabinet", item=case.name), None
             if case.kind == "competition" and (step := await self.progress.find_next_step(case, ("admit",))):
                 yield step
         last_commands = self.random.sample(FORWARD_COMMANDS, self.random.choice((0, 3, 6)))
@@ -161,7 +175,14 @@ class Scheduler:
 
     def _add_faults(self, move: Move) -> Move:
         lag = self.random.randrange(1, 1000) if self.random.random() < self.lag_chance else 0
-        may_crash = move.do not in ("wait", "edition", "calendar", "figure", "mci")  # No client retries these.
+        may_crash = move.do not in (
+            "wait",
+            "edition",
+            "calendar",
+            "figure",
+            "mci",
+            "cabinet",
+        )  # No client retries these.
         crash = self.random.choice(FAILPOINTS) if may_crash and self.random.random() < self.crash_chance else ""
         undo = move.do in UNDOING_COMMANDS and self.random.random() < UNDO_CHANCE
         return replace(move, lag=lag, crash=crash, undo=undo)
@@ -233,11 +254,16 @@ class Scheduler:
             return Move("take-over", enter=row | rejection, name=name, lag=self.takeovers.choice((0, self.seed + 1)))
         if kind in ("direct", "benefit", "calculated"):
             enter["household"] = choose_household(self.random, enter["applicant.number"])
+        if self.has_deliveries:
+            enter |= choose_email(self.channels)
         return Move("register", at=f"counter {kind}", enter=enter | {"project.title": name}, name=name)
 
     async def _go_forward(self, case: KnownCase) -> Choice | None:
         if self.player.sent and needs_confirmation(self.player.sent[-1].offer):
             return await self.progress.find_confirmation()
+        if self.has_deliveries and self.channels.random() < HAND_OVER_CHANCE:
+            if step := await self.progress.find_command("official", f"notification {case.name}", ("record-hand-over",)):
+                return await self.progress.vary(*step, self.channels)
         loaded = await self.world.load(case, "intake")
         if any(complaint.is_open for complaint in list_complaints(loaded)):
             return await self.progress.find_command("official", f"intake {case.name}", ("satisfy-complaint",))
@@ -324,6 +350,8 @@ class Scheduler:
         if not progress.ended:
             weights["official", f"{progress.custodian} {case.name}"] = 2
             weights[official, f"notification {case.name}"] = 0.3
+        if self.has_deliveries:
+            weights[official, f"notification {case.name}"] = 1
         for opened in progress.open_steps:
             for actor in ACTORS_BY_STEP_KIND.get(opened.step.kind, ()):
                 weights[actor, f"{progress.custodian} {case.name}"] = 1

@@ -28,7 +28,9 @@ from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.documents.typst_compiler import CompileError, CompileJob
 from shared.kernel.commands.cache import clear_cache
 from shared.kernel.node import ServiceNode
+from shared.kernel.projections.rebuild import ensure_read_model_built
 from shared.kernel.store.event_store import EventStorePosition
+from shared.refusal import Refused
 from shared.texts.languages import Language
 from shared.web.available_commands.dry_run import CommandWithDryRunResult, dry_run_candidate_commands
 from shared.web.available_commands.offer import CandidateCommand
@@ -58,6 +60,7 @@ class SimulatedSystem(EmbeddedSystem):
 
     While `is_command_wanted` is set, a list of commands leaves out the other names, which saves their dry runs.
     Unless it `typesets_documents`, each PDF holds only a digest of its content, which saves a tenth of a history.
+    `undelivered_numbers` collects the applications in which a dry run was refused for lack of a delivery.
     """
 
     clock: FixedClock = field(default_factory=lambda: FixedClock(START))
@@ -66,6 +69,7 @@ class SimulatedSystem(EmbeddedSystem):
     is_command_wanted: Callable[[str], bool] | None = None
     typesets_documents: bool = True
     logged_errors: list[str] = field(default_factory=list)
+    undelivered_numbers: set[str] = field(default_factory=set)
     loops: list[SteppedLoop] = field(default_factory=list)
     network: Network = field(init=False)
     http: httpx.AsyncClient = field(init=False)
@@ -128,7 +132,11 @@ class SimulatedSystem(EmbeddedSystem):
         self, request: Request, offers: Iterable[CandidateCommand], language: Language
     ) -> list[CommandWithDryRunResult]:
         wanted = [offer for offer in offers if self.is_command_wanted is None or self.is_command_wanted(offer.name)]
-        return await dry_run_candidate_commands(request, wanted, language)
+        results = await dry_run_candidate_commands(request, wanted, language)
+        for *_, result in results:
+            if isinstance(result, Refused) and result.code() == "notice-not-delivered-yet" and self.is_settled:
+                self.undelivered_numbers.update(result.params["numbers"].split(", "))
+        return results
 
     def compile_document(self, job: CompileJob) -> bytes | CompileError:
         if self.typesets_documents:
@@ -176,6 +184,7 @@ class SimulatedSystem(EmbeddedSystem):
         self.clock.at, self.failpoint = START, None
         self.ids.seed(1)
         self.logged_errors.clear()
+        self.undelivered_numbers.clear()
         await self.settle()
 
 
@@ -207,15 +216,20 @@ async def run_simulated_system(folder: Path) -> AsyncIterator[SimulatedSystem]:
             "services.commission.decisions.review.subscription.PAUSE_BETWEEN_BATCHES_SECONDS": 0,
             "services.commission.decisions.review.api.MAX_WAIT_SECONDS": 0,
             "services.commission.payments.journal.subscription.PAUSE_BETWEEN_BATCHES_SECONDS": 0,
+            "services.notification.mail.deliver.MAX_CONCURRENT_SENDS": 1,
+            "services.notification.mail.smtp._open_connection": None,  # Only `MailServer` takes e-mails.
             "services.portal.http_client.PooledTransport.handle_async_request": None,  # There is no socket to call.
             **{f"{module}.run_in_subprocess": run_job_in_thread for module in MODULES_THAT_START_JOBS},
         }
+        stack.enter_context(patch.dict(os.environ, SMTP_HOST="mail.invalid"))
         for target, replacement in replacements.items():
             stack.enter_context(patch(target, replacement))
         logging.getLogger("reglament").addHandler(collector := _ErrorCollector(system.logged_errors))
         stack.callback(logging.getLogger("reglament").removeHandler, collector)
         try:
             await system.start()
+            for projector in system.nodes["notification"].read_model_projectors:
+                await ensure_read_model_built(projector)  # The prepared databases lack those for e-mail.
             yield system
         finally:
             await system.stop()

@@ -31,11 +31,13 @@ class Outcome:
     seed: int
     commands: Counter[str] = field(default_factory=Counter)
     failure: str = ""
+    situations: set[str] = field(default_factory=set)
 
 
 async def play(office: Office, seed: int, should_shrink: bool) -> Outcome:
     history = await play_seed(office, seed)
     outcome = Outcome(seed, Counter(sent.move.do for sent in history.player.sent))
+    outcome.situations = set(+history.player.notices.situations)
     if history.violation:
         if should_shrink:
             history = await Shrinker(office, history).shrink()

@@ -31,6 +31,7 @@ class KnownCase:
     id: str
     kind: str
     applicant: str
+    number: str
     sitting: str = ""
     is_granted: bool = False
     is_withdrawn: bool = False
@@ -87,7 +88,7 @@ class World:
         if earlier := self.find_case(registered.get("anew_of")):
             name = f"{earlier.chain}{len(self.chains[earlier.chain]) + 1}"
         kind = registered["procedure"].partition("/")[0].removeprefix(f"{PROVIDER}-")
-        self.cases[name] = KnownCase(name, application, kind, registered["applicant"]["account"])
+        self.cases[name] = KnownCase(name, application, kind, registered["applicant"]["account"], registered["number"])
 
     async def find_place(self, place: str) -> str | None:
         """Return the path whose `/commands` a place such as `intake A`, `sitting B` or `request 1` stands for."""

@@ -1,0 +1,198 @@
+"""The simulation's own record of what reached whom. It uses none of the product's code for deliveries or deadlines."""
+
+import json
+from calendar import monthrange
+from collections import Counter
+from dataclasses import dataclass, field
+from datetime import date, datetime, time, timedelta
+from typing import NamedTuple
+from uuid import UUID, uuid5
+
+from tests.simulation.acts import FEE_STEP
+from tests.simulation.mail import MailServer
+from tests.simulation.model.law import add_months
+from tests.simulation.moves import Move
+from tests.simulation.office import BUDGET_YEARS, INTAKE, Json
+from tests.simulation.violations import require
+from tests.simulation.world import KnownCase, World
+from tests.support.law_today import ALMATY
+
+RIGHT_BY_NOTICE = {
+    "RefusalIntended": "refusal",
+    "RevocationIntended": "revocation",
+    "ReductionIntended": "reduction",
+    "CorrectionsAsked": "corrections",
+    "ContractDrawn": "contract",
+}
+HEARINGS = ("refusal", "revocation", "reduction")
+WORKING_DAYS_BY_RIGHT = {**dict.fromkeys(HEARINGS, 3), "corrections": 2, "documents": 3, "contract": 10}
+MONTHS_TO_COMPLAIN = 3
+END_OF_WORK = time(18)
+
+
+class Delivery(NamedTuple):
+    day: date
+    way: str
+
+
+class Notice(NamedTuple):
+    id: str
+    sent_on: date
+
+
+def parse_day(instant: str) -> date:
+    return datetime.fromisoformat(instant).astimezone(ALMATY).date()
+
+
+def add_working_days(day: date, count: int, days_off: set[date]) -> date:
+    while count:
+        day += timedelta(days=1)
+        count -= day not in days_off
+    return day
+
+
+@dataclass
+class NoticeRecord:
+    """Checks each right that an applicant loses to a time limit.
+
+    - `cabinets`: since when each account can log in.
+    - `limits`: the notice that started a time limit, by the case's name and the right.
+    - `situations`: counts what the history has met.
+    """
+
+    world: World
+    mail: MailServer
+    cabinets: dict[str, date] = field(default_factory=dict)
+    limits: dict[tuple[str, str], Notice] = field(default_factory=dict)
+    moved_days: set[date] = field(default_factory=set)
+    situations: Counter[str] = field(default_factory=Counter)
+    _policies: dict[str, bool] = field(default_factory=dict)
+    _hand_overs: dict[str, Delivery] = field(default_factory=dict)
+    _papers: dict[str, date] = field(default_factory=dict)
+    _replies: dict[str, date] = field(default_factory=dict)
+    _contestable: dict[str, Notice] = field(default_factory=dict)
+    _is_change_in_transit: bool = False
+    _seen_events: int = 0
+
+    def switch_policy(self, policy: str, is_on: bool) -> None:
+        self._policies[policy] = is_on
+        self._is_change_in_transit = True
+
+    def note_command(self, move: Move, offer: Json, body: Json) -> None:
+        if move.do not in ("record-hand-over", "correct-hand-over"):
+            return
+        is_explained = body["way"] not in ("refused", "not-found", "retracted") or body.get("note")
+        require(is_explained, "excuse-without-reason", f"{body['way']} was recorded without a note")
+        self._is_change_in_transit |= self._hand_overs.pop(offer["item"], None) is not None
+        if body["way"] != "retracted":
+            self._hand_overs[offer["item"]] = Delivery(date.fromisoformat(body["on"]), body["way"])
+        self.situations[f"recorded: {body['way']}"] += 1
+
+    def find_delivery(self, notice: Notice, cabinet_since: date | None) -> Delivery | None:
+        """Return the first delivery. That the person was not found counts only while there is no other."""
+        day_by_way = {
+            "cabinet": cabinet_since,
+            "email": self.mail.accepted.get(notice.id),
+            "paper": self._papers.get(notice.id),
+            "reply": self._replies.get(notice.id),
+        }
+        if hand_over := self._hand_overs.get(notice.id):
+            day_by_way[hand_over.way] = hand_over.day
+        deliveries = [Delivery(max(day, notice.sent_on), way) for way, day in day_by_way.items() if day]
+        return min(deliveries, key=lambda one: (one.way == "not-found", one.day), default=None)
+
+    async def fetch_days_off(self) -> set[date]:
+        years = [
+            await self.world.office.find("operator", f"{INTAKE}/calendars/kz-2015/years/{y}") for y in BUDGET_YEARS
+        ]
+        return {date.fromisoformat(day) for year in years for day in year["days_off"]}
+
+    async def follow_events(self) -> None:
+        system = self.world.office.system
+        for row in system.network.published[self._seen_events :]:
+            if case := self.world.find_case(row.subject):
+                data = json.loads(row.data)
+                event = data | {"type": row.type, "outcome": (data.get("step") or {}).get("outcome")}
+                await self._check_event(case, event)
+                self._note_notice(case, event, Notice(str(row.id), parse_day(data["happened_at"])))
+                self._note_delivery(event, str(row.id))
+        self._seen_events = len(system.network.published)
+        self._is_change_in_transit &= not system.is_settled
+
+    def _note_notice(self, case: KnownCase, event: Json, notice: Notice) -> None:
+        match event:
+            case {"type": name} if name in RIGHT_BY_NOTICE:
+                self.limits[case.name, RIGHT_BY_NOTICE[name]] = notice
+            case {"type": "ApplicationAdmitted"} if case.kind == "grant":
+                self.limits[case.name, "documents"] = notice._replace(id=str(uuid5(UUID(case.id), FEE_STEP)))
+            case {"type": "PackageCorrected"}:
+                del self.limits[case.name, "corrections"]
+            case {"type": "ContractSigned", "step": {"part": "applicant"}}:
+                self.limits.pop((case.name, "contract"), None)
+            case {"type": "GrantStopped" | "GrantRevoked" | "BenefitRecalculated"}:
+                self._contestable[notice.id] = notice
+            case {"type": "ApplicantNotified", "outcome": "granted" | "refused"}:
+                self._contestable[case.name] = notice
+                if invitation := self.limits.get((case.name, "contract")):  # It is sent only with the decision.
+                    self.limits[case.name, "contract"] = invitation._replace(sent_on=notice.sent_on)
+
+    def _note_delivery(self, event: Json, event_id: str) -> None:
+        match event:
+            case {"type": "ApplicantNotified", "channel": "paper"}:
+                self._papers[event_id] = parse_day(event["happened_at"])
+            case {"type": "AnnouncementDelivered" | "RevocationNoticeDelivered"}:
+                self._papers[event["announcement"]] = parse_day(event["told_at"])
+            case {"type": "ApplicantObjected" | "HearingWaived"}:
+                self._replies.setdefault(event["announcement"], parse_day(event["happened_at"]))
+
+    async def _check_event(self, case: KnownCase, event: Json) -> None:
+        if event["type"] == "ComplaintRegistered" and event["late"]:
+            notice = self._contestable.get(case.name if event["about"] == "decision" else event["contested"])
+            await self._check_loss(case, "complaint", notice)
+        for right in self._list_lost_rights(event):
+            await self._check_loss(case, right, self.limits.pop((case.name, right), None))
+
+    def _list_lost_rights(self, event: Json) -> list[str]:
+        """Without the policy `hearing`, a refusal waits for no time limit."""
+        refusal = ["refusal"] if self._policies.get("hearing") else []
+        match event:
+            case {"type": "ApplicationRefused"}:
+                return [*refusal, "corrections"]
+            case {"type": "ApplicationDetermined" | "ProtocolApproved", "outcome": "refused"}:
+                return refusal
+            case {"type": "GrantRevoked"}:
+                return ["revocation"]
+            case {"type": "BenefitRecalculated", "announcement": str()}:
+                return ["reduction"]
+            case {"type": "PapersBrought", "outcome": "missed"}:
+                return ["documents"]
+            case {"type": "CaseClosed"} if not (event.get("complaint") or event.get("revocation")):
+                return ["contract"]
+        return []
+
+    async def _check_loss(self, case: KnownCase, right: str, notice: Notice | None) -> None:
+        """A service cannot obey a policy or a correction that has not reached it."""
+        if notice is None or self._is_change_in_transit:
+            return
+        delivery = self.find_delivery(notice, self.cabinets.get(case.applicant))
+        if not self._policies.get("delivery"):
+            self.situations["lost untold, without the policy"] += delivery is None
+            return
+        require(delivery, f"lost-untold {right}", f"the notice of {notice.sent_on} in {case.name} has reached nobody")
+        end = await self._count_time_limit(right, delivery.day)
+        is_over = notice.id in self._replies or self.world.office.system.clock.at >= end
+        require(is_over, f"lost-early {right}", f"{case.name} was told on {delivery.day}, and had until {end}")
+        self.situations[f"lost: {right}{' by protocol' if right == 'refusal' and case.sitting else ''}"] += 1
+        self.situations[f"lost after: {delivery.way}"] += 1
+        self.situations["lost after a late delivery"] += delivery.day > notice.sent_on
+
+    async def _count_time_limit(self, right: str, told_on: date) -> datetime:
+        """A hearing may end on its last day. A moved day counts as a working day, because a stated deadline stays."""
+        days_off = await self.fetch_days_off() - self.moved_days
+        if right == "complaint":
+            month = add_months(told_on.replace(day=1), MONTHS_TO_COMPLAIN)
+            same_day = month.replace(day=min(told_on.day, monthrange(month.year, month.month)[1]))
+            last_day = add_working_days(same_day - timedelta(days=1), 1, days_off)
+        else:
+            last_day = add_working_days(told_on, WORKING_DAYS_BY_RIGHT[right], days_off)
+        return datetime.combine(last_day, time() if right in HEARINGS else END_OF_WORK, ALMATY)
