@@ -27,11 +27,13 @@ class ApplicantRequest:
     def count_from(self, told_at: datetime) -> datetime | None:
         """Return the deadline of a person who was told at this time. It is never earlier than the stated one."""
         calendar = self.case.calendar
-        if self.due is None or calendar.to_local_date(told_at) == calendar.to_local_date(self.sent_at):
+        is_same_day = calendar.to_local_date(told_at) == calendar.to_local_date(self.sent_at)
+        if self.due is None or (is_same_day and self.term is None):
             return self.due
+        start = self.sent_at if is_same_day else told_at  # The stated time may have begun before the notice was sent.
         days = (calendar.to_local_date(self.due) - calendar.to_local_date(self.sent_at)).days
         term = self.term or Term(days=max(days, 1))
-        return max(self.due, compute_applicant_deadline(told_at, term, calendar).at)
+        return max(self.due, compute_applicant_deadline(start, term, calendar).at)
 
     @property
     def told_due(self) -> datetime | None:
