@@ -190,7 +190,7 @@ class NoticeRecord:
         """A hearing may end on its last day. A moved day counts as a working day, because a stated deadline stays."""
         days_off = await self.fetch_days_off() - self.moved_days
         if right == "complaint":
-            month = add_months(told_on.replace(day=1), MONTHS_TO_COMPLAIN)
+            month = add_months(told_on, MONTHS_TO_COMPLAIN)
             same_day = month.replace(day=min(told_on.day, monthrange(month.year, month.month)[1]))
             last_day = add_working_days(same_day - timedelta(days=1), 1, days_off)
         else:

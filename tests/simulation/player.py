@@ -37,9 +37,9 @@ COMMANDS_THAT_MAY_REPEAT_AN_ENTRY = {
 """These belong to a step, but entering the same values again rightly changes nothing."""
 COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT = {
     "lift-circumstance", "send-registry", "tell-circumstance", "record-share-sent-back", "register", "register-again",
-    "recalculate-benefit",
+    "recalculate-benefit", "mail-result",
 }  # fmt: skip
-"""These are offered for any person, whose number the user types, or for any answers."""
+"""These are offered for any person, whose number the user types, for any answers, or without an address."""
 COMMANDS_THAT_CHOOSE_A_BENEFIT = {"grant-service", "grant-instead", "propose-help"}
 """These stay on offer if every choice is over the budget or was already given. The refusal says which."""
 

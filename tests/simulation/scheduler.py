@@ -261,9 +261,8 @@ class Scheduler:
     async def _go_forward(self, case: KnownCase) -> Choice | None:
         if self.player.sent and needs_confirmation(self.player.sent[-1].offer):
             return await self.progress.find_confirmation()
-        if self.has_deliveries and self.channels.random() < HAND_OVER_CHANCE:
-            if step := await self.progress.find_command("official", f"notification {case.name}", ("record-hand-over",)):
-                return await self.progress.vary(*step, self.channels)
+        if hand_over := await self._choose_hand_over(case):
+            return hand_over
         loaded = await self.world.load(case, "intake")
         if any(complaint.is_open for complaint in list_complaints(loaded)):
             return await self.progress.find_command("official", f"intake {case.name}", ("satisfy-complaint",))
@@ -281,6 +280,12 @@ class Scheduler:
             return await self.progress.find_command("official", f"commission {case.name}", LAST_RESORT_COMMANDS)
         is_waiting = not loaded.progress.ended and self.world.today < LAST_DAY and self.random.random() < 0.9
         return (Move("wait", enter={"days": 7}), None) if is_waiting else None
+
+    async def _choose_hand_over(self, case: KnownCase) -> Choice | None:
+        if not self.has_deliveries or self.channels.random() > HAND_OVER_CHANCE:
+            return None
+        step = await self.progress.find_command("official", f"notification {case.name}", ("record-hand-over",))
+        return step and await self.progress.vary(*step, self.channels)
 
     def _propose_sum(self) -> Choice | None:
         """A sum can be proposed only between the discussion and the first vote, which random moves would seldom meet."""

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from pathlib import Path
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -18,7 +19,11 @@ from tests.simulation.violations import require
 from tests.support.variations import variations
 
 HISTORIES = Path(__file__).with_name("histories")
-ENDING_WITH_A_REFUSED_MOVE = {"successor-stays-in-the-register", "stopped-successor-cannot-switch-to-a-granted-benefit"}
+ENDING_WITH_A_REFUSED_MOVE = {
+    "late-invitation-leaves-time-to-sign",
+    "successor-stays-in-the-register",
+    "stopped-successor-cannot-switch-to-a-granted-benefit",
+}
 FOUND_BY_THE_INSPECTION = {
     "annulled-grant-leaves-the-received-benefits",
     "list-follows-a-corrected-index",
@@ -96,6 +101,20 @@ async def test_payment_of_a_stops_month_is_found(office: Office, monkeypatch: py
     stop = Move("stop-payments", at="benefit A", enter={"ground": "moved-away"})
     history = await replay(office, [*load_history("calculated-benefit-is-indexed-and-reduced")[:4], stop], "moves")
     assert str(history.violation) == "wrong-due: A has 33727.00 instead of 0"
+
+
+@pytest.mark.parametrize(("moves_kept", "invariant"), [(6, "lost-untold refusal"), (7, "lost-early refusal")])
+async def test_refusal_that_ignores_the_delivery_is_found(
+    office: Office, monkeypatch: pytest.MonkeyPatch, moves_kept: int, invariant: str
+) -> None:
+    *moves, refusal = load_history("refusal-waits-for-a-late-email")
+    hasty = [*moves[:moves_kept], refusal]
+    guarded = await replay(office, hasty, "moves")
+    assert_invariants_held(guarded)
+    assert refusal not in guarded.moves
+
+    monkeypatch.setattr("shared.case.disputes.hearing_guard.is_delivery_required", AsyncMock(return_value=False))
+    assert (await replay(office, hasty, "moves")).violation.invariant == invariant
 
 
 async def test_shrinking_keeps_only_the_needed_moves(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,0 +1,27 @@
+# The stated time to sign runs from the protocol, and is over when the winner is told. The case cannot be closed yet.
+- {do: policy, enter: {delivery: true}}
+- {do: register, at: counter grant, enter: {applicant.number: firm-10, applicant.kind: legal-entity}, name: A}
+- {do: cabinet, item: A}
+- {do: admit, at: intake A}
+- {do: bring-documents, at: intake A}
+- {do: send-materials, at: intake A}
+- {do: name-experts, by: institute, at: expertise A}
+- {do: opine, by: expert, at: expertise A}
+- {do: opine, by: fourth-expert, at: expertise A}
+- {do: conclude, by: expert, at: expertise A}
+- {do: convene, at: commission A}
+- {do: wait, enter: {days: 14}}
+- {do: call-roll, at: commission A}
+- {do: discuss, at: commission A, item: A}
+- {do: vote, by: chair, at: commission A, item: A}
+- {do: vote, by: deputy, at: commission A, item: A}
+- {do: vote, by: member, at: commission A, item: A}
+- {do: close-vote, at: sitting A, item: A}
+- {do: draw-protocol, at: commission A}
+- {do: sign-protocol, by: deputy, at: sitting A}
+- {do: sign-protocol, by: member, at: sitting A}
+- {do: approve-protocol, by: chair, at: commission A}
+- {do: wait, enter: {days: 14}}
+- {do: notify, at: notification A}
+- {do: wait, enter: {days: 1}}
+- {do: close-case, at: commission A}
