@@ -25,3 +25,11 @@ def find_active_decision_to_stop_benefit(case: Case) -> CaseEvent | None:
     events = (event for event in case.events.values() if isinstance(event.body, GrantStopped | GrantResumed))
     latest = max(events, key=lambda event: event.version, default=None)
     return latest if latest and isinstance(latest.body, GrantStopped) else None
+
+
+def find_stop_for_death(case: Case) -> CaseEvent | None:
+    """Regulations mark a death as a permanent ground to stop a benefit."""
+    gives = case.procedure.gives
+    grounds = {ground.code for ground in gives.stops if ground.for_good} if gives else set()
+    stop = find_active_decision_to_stop_benefit(case)
+    return stop if stop and isinstance(stop.body, GrantStopped) and stop.body.ground in grounds else None
