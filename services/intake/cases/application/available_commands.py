@@ -81,7 +81,7 @@ def list_available_commands(
     if case.get_steps_of_kind("check"):
         yield from _iter_admit_and_refuse_commands(case, language, grounds)
     if case.procedure.corrections:
-        submitted = {d.code: titles[d.code] for d in package}
+        submitted = {d.code: titles[d.code] for d in package} or titles  # A case that was taken over lists none.
         yield CandidateCommand(
             "ask-for-corrections",
             correction_requests.request_document_corrections,
