@@ -21,6 +21,8 @@ class StartedApplicantStep(NamedTuple):
 def iter_started_applicant_document_steps(case: Case) -> Iterator[StartedApplicantStep]:
     """Yield each started step in which the applicant must bring documents, including steps that are over."""
     for step in case.get_steps_of_kind(BRING_DOCUMENTS_STEP_KIND):
+        if (completion := case.progress.get_step_completion(step.code)) and completion.passed_at:
+            continue  # It was done before a takeover.
         prerequisites = [
             (after, case.progress.get_step_completion_or_skip(after.step)) for after in (*step.after, *step.only)
         ]
