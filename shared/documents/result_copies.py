@@ -54,7 +54,7 @@ class _ResultDocumentPublisher:
         case = await load_case(work, row.subject or "")
         if case.progress.ended is None:  # the event that ended the case has not arrived here yet
             raise EventDependencyMissing(case.subject)
-        if case.is_erased:
+        if case.is_erased or await work.load_events(str(order.files)):
             return
         documents = await self.load_documents(work, case, self.node.document_secret, self.node.is_demonstration)
         files = {d.kind: await self._build_result_pdf(work, d, location) for location, d in documents.items()}
