@@ -123,7 +123,7 @@ class NoticeRecord:
         match event:
             case {"type": name} if name in RIGHT_BY_NOTICE:
                 self.limits[case.name, RIGHT_BY_NOTICE[name]] = notice
-            case {"type": "ApplicationAdmitted"} if case.kind == "grant":
+            case {"type": "ApplicationRegistered" | "ApplicationAdmitted"} if case.kind == "grant":
                 self.limits[case.name, "documents"] = notice._replace(id=str(uuid5(UUID(case.id), FEE_STEP)))
             case {"type": "PackageCorrected"}:
                 del self.limits[case.name, "corrections"]
