@@ -69,6 +69,7 @@ class NoticeRecord:
     _policies: dict[str, bool] = field(default_factory=dict)
     _hand_overs: dict[str, Delivery] = field(default_factory=dict)
     _papers: dict[str, date] = field(default_factory=dict)
+    _overruled_papers: set[str] = field(default_factory=set)
     _replies: dict[str, date] = field(default_factory=dict)
     _contestable: dict[str, Notice] = field(default_factory=dict)
     _is_change_in_transit: bool = False
@@ -79,27 +80,34 @@ class NoticeRecord:
         self._is_change_in_transit = True
 
     def note_command(self, move: Move, offer: Json, body: Json) -> None:
-        if move.do not in ("record-hand-over", "correct-hand-over"):
+        if move.do not in ("record-hand-over", "correct-hand-over", "correct-delivery"):
             return
         is_explained = body["way"] not in ("refused", "not-found", "retracted") or body.get("note")
         require(is_explained, "excuse-without-reason", f"{body['way']} was recorded without a note")
-        self._is_change_in_transit |= self._hand_overs.pop(offer["item"], None) is not None
+        self._is_change_in_transit = True
+        self._hand_overs.pop(offer["item"], None)
         if body["way"] != "retracted":
             self._hand_overs[offer["item"]] = Delivery(date.fromisoformat(body["on"]), body["way"])
+        self._overruled_papers.discard(offer["item"])
+        if self._papers.get(offer["item"], date.max) <= date.fromisoformat(body["on"]):
+            self._overruled_papers.add(offer["item"])
         self.situations[f"recorded: {body['way']}"] += 1
 
     def find_delivery(self, notice: Notice, cabinet_since: date | None) -> Delivery | None:
-        """Return the first delivery. That the person was not found counts only while there is no other."""
+        """Return an official's record, or else the first delivery. `not-found` overrules only an earlier paper."""
+        hand_over = self._hand_overs.get(notice.id)
+        if hand_over and hand_over.way != "not-found":
+            return hand_over
         day_by_way = {
             "cabinet": cabinet_since,
             "email": self.mail.accepted.get(notice.id),
             "paper": self._papers.get(notice.id),
             "reply": self._replies.get(notice.id),
         }
-        if hand_over := self._hand_overs.get(notice.id):
-            day_by_way[hand_over.way] = hand_over.day
+        if hand_over and notice.id in self._overruled_papers:
+            del day_by_way["paper"]
         deliveries = [Delivery(max(day, notice.sent_on), way) for way, day in day_by_way.items() if day]
-        return min(deliveries, key=lambda one: (one.way == "not-found", one.day), default=None)
+        return min(deliveries, default=hand_over)
 
     async def fetch_days_off(self) -> set[date]:
         years = [
@@ -142,6 +150,7 @@ class NoticeRecord:
                 self._papers[event_id] = parse_day(event["happened_at"])
             case {"type": "AnnouncementDelivered" | "RevocationNoticeDelivered"}:
                 self._papers[event["announcement"]] = parse_day(event["told_at"])
+                self._overruled_papers.discard(event["announcement"])
             case {"type": "ApplicantObjected" | "HearingWaived"}:
                 self._replies.setdefault(event["announcement"], parse_day(event["happened_at"]))
 
@@ -171,7 +180,7 @@ class NoticeRecord:
         return []
 
     async def _check_loss(self, case: KnownCase, right: str, notice: Notice | None) -> None:
-        """A service cannot obey a policy or a correction that has not reached it."""
+        """A service cannot obey a policy or a hand-over that has not reached it."""
         if notice is None or self._is_change_in_transit:
             return
         delivery = self.find_delivery(notice, self.cabinets.get(case.applicant))

@@ -121,6 +121,7 @@ class TimeLimitStory:
             (4, []),
             (5, [record]),
             (1, [correction]),
+            (1, [replace(record, do="correct-delivery")]),
             (2, [record, replace(correction, enter=enter | {"way": "retracted"})]),
             (3, [Move("mail", enter={"server": choose(MAIL_STATES)})]),
             (1, [Move("record-delivery", at=f"{service} {self.name}") for service in ("intake", "commission")]),
