@@ -176,7 +176,7 @@ class Player:
         if was_settled:
             self.reporter.report_refusal(move, offer, body, problem["code"])
             if problem["code"] == "notice-not-delivered-yet":
-                system.undelivered_numbers.update(problem["params"]["numbers"].split(", "))
+                system.undelivered_numbers |= {c.number for c in self.world.cases.values() if c.number in response.text}
                 await check_blocked_cases(self.notices)
         needs_backdating = any(error.get("pointer") in ("/at", "/told_at") for error in problem.get("errors") or ())
         must_fit = was_settled and not (needs_backdating or move.do in COMMANDS_FOR_WHICH_NO_INPUT_MAY_FIT)
