@@ -2,6 +2,7 @@
 
 import httpx
 
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.browser.plain_page import PlainPage
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.disputes.short_cases import REGISTRATION
@@ -37,8 +38,10 @@ async def test_pages_refuse_only_after_the_clerk_has_handed_over(installation):
     told, lost, scripted = [await announce_to_stranger(installation) for _ in range(3)]
     await told.set_clock("2026-03-11 10:00")
     assert (await scripted.refuse())["code"] == "accepted"  # The policy is off, so a program is not held back.
+    account = told.driver.stage.accounts["clerk"]  # Their usual token has the offices of other tests too.
+    grant = AccountRoleGrant(role=Role.CHANCELLERY, provider=told.driver.stage.provider_code)
     async with (
-        open_portal(installation, await told.get_client("register")) as of_clerk,
+        open_portal(installation, installation.make_client(account, grant)) as of_clerk,
         open_portal(installation, await told.get_client("determine")) as of_head,
     ):
         clerk, head = PlainPage(of_clerk), PlainPage(of_head)
@@ -48,15 +51,14 @@ async def test_pages_refuse_only_after_the_clerk_has_handed_over(installation):
 
         await clerk.goto("/work")
         await clerk.follow("a", "Notices to hand over: 2")
+        assert clerk.read("#hand-overs").count("If delivered today, due 13 March") == 2
         assert len(clerk.select("#hand-overs a[href*=tel:]")) == 2
         assert " ".join(extract_pdf_text(await clerk.download("a", "Print all")).split()).count(REASONS) == 2
         first, second = (
-            clerk.find(f"a[href*={case.driver.application}/notices]").get("href").rpartition("/")[2]
+            clerk.find(f"a[href*={case.driver.application}/notices]").get("href").split("/")[-2]
             for case in (told, lost)
         )
-        await clerk.submit(
-            {f"way-{first}": "post", f"on-{first}": "2026-03-10", f"way-{second}": "not-found"}, status=422
-        )
+        await clerk.submit({"rest": "post", f"on-{first}": "2026-03-10", f"way-{second}": "not-found"}, status=422)
         assert ("A note is needed" in clerk.read("#errors"), len(clerk.select("#hand-overs select"))) == (True, 1)
         await clerk.submit({f"note-{second}": "Көшіп кеткен"})
         assert "There is nothing to hand over" in clerk.read()
@@ -72,3 +74,8 @@ async def test_pages_refuse_only_after_the_clerk_has_handed_over(installation):
         await clerk.follow("[data-command=correct-hand-over]")
         await clerk.submit({"way": "retracted", "note": "Басқа жол"})
         assert "has not reached the applicant" in clerk.read("#undelivered")
+
+        await clerk.goto(f"/cases/{scripted.driver.application}/notify")
+        await clerk.submit({"channel": "paper"})
+        await clerk.goto("/hand-overs")
+        assert "Decision on the application" in clerk.read_row(f"/cases/{scripted.driver.application}")
