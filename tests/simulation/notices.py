@@ -69,7 +69,6 @@ class NoticeRecord:
     _policies: dict[str, bool] = field(default_factory=dict)
     _hand_overs: dict[str, Delivery] = field(default_factory=dict)
     _papers: dict[str, date] = field(default_factory=dict)
-    _overruled_papers: set[str] = field(default_factory=set)
     _replies: dict[str, date] = field(default_factory=dict)
     _contestable: dict[str, Notice] = field(default_factory=dict)
     _is_change_in_transit: bool = False
@@ -85,16 +84,17 @@ class NoticeRecord:
         is_explained = body["way"] not in ("refused", "not-found", "retracted") or body.get("note")
         require(is_explained, "excuse-without-reason", f"{body['way']} was recorded without a note")
         self._is_change_in_transit = True
-        self._hand_overs.pop(offer["item"], None)
-        if body["way"] != "retracted":
-            self._hand_overs[offer["item"]] = Delivery(date.fromisoformat(body["on"]), body["way"])
-        self._overruled_papers.discard(offer["item"])
-        if self._papers.get(offer["item"], date.max) <= date.fromisoformat(body["on"]):
-            self._overruled_papers.add(offer["item"])
+        notice = offer["item"]
+        record = Delivery(date.fromisoformat(body["on"]), body["way"])
+        if self._hand_overs.pop(notice, None) != record:  # A new record voids the earlier letters and e-mails.
+            self._papers.pop(notice, None)
+            self.mail.accepted.pop(notice, None)
+        if record.way != "retracted":
+            self._hand_overs[notice] = record
         self.situations[f"recorded: {body['way']}"] += 1
 
     def find_delivery(self, notice: Notice, cabinet_since: date | None) -> Delivery | None:
-        """Return an official's record, or else the first delivery. `not-found` overrules only an earlier paper."""
+        """Return an official's record, or else the first delivery. `not-found` yields to any delivery."""
         hand_over = self._hand_overs.get(notice.id)
         if hand_over and hand_over.way != "not-found":
             return hand_over
@@ -104,8 +104,6 @@ class NoticeRecord:
             "paper": self._papers.get(notice.id),
             "reply": self._replies.get(notice.id),
         }
-        if hand_over and notice.id in self._overruled_papers:
-            del day_by_way["paper"]
         deliveries = [Delivery(max(day, notice.sent_on), way) for way, day in day_by_way.items() if day]
         return min(deliveries, default=hand_over)
 
@@ -146,11 +144,10 @@ class NoticeRecord:
 
     def _note_delivery(self, event: Json, event_id: str) -> None:
         match event:
-            case {"type": "ApplicantNotified", "channel": "paper"}:
+            case {"type": "ApplicantNotified", "channel": "paper"} if not event.get("awaits_hand_over"):
                 self._papers[event_id] = parse_day(event["happened_at"])
             case {"type": "AnnouncementDelivered" | "RevocationNoticeDelivered"}:
                 self._papers[event["announcement"]] = parse_day(event["told_at"])
-                self._overruled_papers.discard(event["announcement"])
             case {"type": "ApplicantObjected" | "HearingWaived"}:
                 self._replies.setdefault(event["announcement"], parse_day(event["happened_at"]))
 
