@@ -27,9 +27,11 @@ class ApplicantRequest:
     def _count_from(self, told_at: datetime) -> datetime | None:
         """Return the deadline of a person who was told at this time. It is never earlier than the stated one."""
         calendar = self.case.calendar
-        if not (self.due and self.term) or calendar.to_local_date(told_at) == calendar.to_local_date(self.sent_at):
+        if not (self.due and self.term):
             return self.due
-        return max(self.due, compute_applicant_deadline(told_at, self.term, calendar).at)
+        is_same_day = calendar.to_local_date(told_at) == calendar.to_local_date(self.sent_at)
+        start = self.sent_at if is_same_day else told_at  # The stated time may have begun before the notice was sent.
+        return max(self.due, compute_applicant_deadline(start, self.term, calendar).at)
 
     @property
     def told_due(self) -> datetime | None:
