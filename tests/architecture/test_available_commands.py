@@ -52,7 +52,18 @@ UNLISTED_COMMANDS = {
     r"scoring/v1/.*/effects": "it is a what-if query and changes nothing",
 }
 """Path patterns of commands that are never listed as available, each with the reason."""
-PREFILLED_FIELDS = {"procedure", "digest", "party", "papers", "role", "password", "must_be_new", "seat", "request"}
+PREFILLED_FIELDS = {
+    "is_correction",
+    "procedure",
+    "digest",
+    "party",
+    "papers",
+    "role",
+    "password",
+    "must_be_new",
+    "seat",
+    "request",
+}
 PREFILLED_FIELDS |= {"announcement", "wanted", "must_be_delivered", "with_expert", "of"}
 PREFILLED_FIELDS |= {"replaces", "version_seen", "must_differ", "confirms_receipt"}
 """Fields that the user never fills in, because the available command supplies them."""

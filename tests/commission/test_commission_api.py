@@ -684,6 +684,23 @@ class TestContract:
         office.clock.at += timedelta(seconds=1)
         await office.post_ok(HEAD, path, reason="unsigned")
 
+    async def test_online_winner_who_is_told_late_still_has_time_to_sign(self, office: CommissionDriver) -> None:
+        application = await office.create_admitted_application("portal")
+        sitting = await office.convene_sitting(application)
+        await office.begin_sitting(sitting)
+        await office.decide_item(sitting, application, *["for"] * len(MEMBERS))
+        await office.sign_and_approve_protocol(sitting)
+        now = office.clock.at = STARTS_AT.replace(day=23)
+        await office.notify_applicant(application, "granted")
+        case = await office.load_case(application)
+        policy = PolicySet(happened_at=now, provider=case.registered.provider, policy="delivery", on=True)
+        await office.deliver_event("intake", "policies", policy)
+        assert (
+            await office.post_refused(HEAD, f"/contracts/{application}/closure", reason="-")
+            == "time-runs-from-delivery"
+        )
+        assert find_invitation_to_sign(case).told_due > now
+
     async def test_head_closes_an_unsigned_contract_only_after_the_deadline(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application()
         path = f"/contracts/{application}/closure"

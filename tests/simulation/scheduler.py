@@ -60,6 +60,7 @@ DETOUR_CHANCE = 0.6
 DELIVERY_CHANCE = 0.5
 HAND_OVER_CHANCE = 0.3
 TIME_LIMIT_STORIES = 2
+MOVES_THAT_NO_CLIENT_RETRIES = ("wait", "edition", "calendar", "figure", "mci", "cabinet")
 SERVICE_BY_EXPERTS_DETOUR = {"ask-applicant": "intake", "answer-expert": "intake", "keep-draft": "expertise"}
 WEIGHT_BY_COMMAND = {
     **dict.fromkeys(("write-to-office", "write-to-applicant", "add-note", "request-document", "give-code"), 0.01),
@@ -175,14 +176,7 @@ class Scheduler:
 
     def _add_faults(self, move: Move) -> Move:
         lag = self.random.randrange(1, 1000) if self.random.random() < self.lag_chance else 0
-        may_crash = move.do not in (
-            "wait",
-            "edition",
-            "calendar",
-            "figure",
-            "mci",
-            "cabinet",
-        )  # No client retries these.
+        may_crash = move.do not in MOVES_THAT_NO_CLIENT_RETRIES
         crash = self.random.choice(FAILPOINTS) if may_crash and self.random.random() < self.crash_chance else ""
         undo = move.do in UNDOING_COMMANDS and self.random.random() < UNDO_CHANCE
         return replace(move, lag=lag, crash=crash, undo=undo)

@@ -62,7 +62,9 @@ def build_letter(case: Case, notice: Notice, specimen: bool) -> PdfDocument:
     message = _spell_out_question(case, notice)
     if turn := find_turn_of_notice(case, notice.id):
         step = {language: describe_turn(case, turn, language) for language in LANGUAGES}
-        message = {**message, "params": {**message["params"], "next_step": step}}
+        repeated = () if "says" in message else ("due", "until", "place")  # An act's own sentence may say more.
+        params = {name: value for name, value in message["params"].items() if name not in repeated}
+        message = {**message, "params": {**params, "next_step": step}}
     values = build_letter_values(case, message, notice.trigger.at)
     return PdfDocument("notice", case.edition, case.calendar.to_local_date(notice.trigger.at), values, specimen)
 

@@ -63,9 +63,10 @@ def _get_state(notice: Notice, is_task: bool | None) -> DeliveryState:
 async def describe_task(node: ServiceNode, item: dict[str, Any], now: datetime, language: Language) -> NoticeToHandOver:
     """Complete a row of the read model with what depends on the reader and the day."""
     task = NoticeToHandOver(title=get_display_name_for_code("notices", item["kind"], language), **item)
-    if task.due and item["term"] and now.astimezone(task.sent_at.tzinfo).date() > task.sent_at.date():
+    if task.due and item["term"]:
         [published] = (await load_regulation_editions(node.store, {item["edition"]})).values()
         calendar = published.edition.provider_calendar
-        counted = compute_applicant_deadline(now, Term.model_validate(item["term"]), calendar).at
+        start = now if calendar.to_local_date(now) > task.sent_at.date() else task.sent_at
+        counted = compute_applicant_deadline(start, Term.model_validate(item["term"]), calendar).at
         task.due = max(task.due, counted.astimezone(calendar.zone))
     return task

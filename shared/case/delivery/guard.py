@@ -29,9 +29,6 @@ class TimeRunsFromDelivery(Refused):
 
 
 async def is_delivery_required(work: UnitOfWork, case: Case) -> bool:
-    """An application that was filed online needs no check, because its notices are in the cabinet at once."""
-    if case.registered.channel == "portal":
-        return False
     return IS_DELIVERY_REQUESTED.get() or (await load_policies(work)).is_on(Policy.DELIVERY, case.registered.provider)
 
 

@@ -35,9 +35,10 @@ class ApplicantRequest:
 
     @property
     def told_due(self) -> datetime | None:
-        """The deadline to tell the applicant. Only a hand-over moves it, as its letter says."""
-        record = find_hand_over(self.case, self.notice)
-        return self._count_from(record.at) if record else self.due
+        """The deadline to tell the applicant. It moves with a hand-over, or if it had passed before the notice was sent."""
+        if record := find_hand_over(self.case, self.notice):
+            return self._count_from(record.at)
+        return self._count_from(self.sent_at) if self.due and self.due < self.sent_at else self.due
 
     def count_from_delivery(self, delivery: Delivery) -> datetime | None:
         return max(filter(None, (self.told_due, self._count_from(delivery.at))), default=None)

@@ -9,7 +9,6 @@ commands:
     done: {kk: "Тапсыру туралы жазба сақталды", ru: "Запись о вручении сохранена", en: "The record is saved"}
     fields: &hand-over
       notice: {title: {kk: "Хабарлама", ru: "Уведомление", en: "Notice"}}
-      is_correction: {title: {kk: "Бұл түзету", ru: "Это исправление", en: "This is a correction"}}
       way: {title: {kk: "Қалай тапсырылды", ru: "Как вручено", en: "How it was delivered"}}
       "on":
         title: {kk: "Күні", ru: "День", en: "Day"}
@@ -36,8 +35,8 @@ commands:
     routine: true
     title: {kk: "Жеткізу туралы мәліметті түзету", ru: "Исправить сведения о доставке", en: "Correct the delivery"}
     effect:
-      kk: Хат кеш жетсе немесе электрондық пошта мен SMS басқа адамға кетсе қолданыңыз. Мерзім жаңа жазба бойынша есептеледі.
-      ru: Это нужно, если письмо пришло позже либо электронная почта или SMS попали не к тому. Срок будет считаться по новой записи.
+      kk: Хат кеш жетсе немесе хабар басқа адамға кетсе қолданыңыз. Мерзім жаңа жазба бойынша есептеледі.
+      ru: Это нужно, если письмо пришло позже либо сообщение попало не к тому. Срок будет считаться по новой записи.
       en: Use this if the letter came later, or the e-mail or SMS went to somebody else. The time is counted by the new record.
     done: {kk: "Жеткізу туралы мәлімет түзетілді", ru: "Сведения о доставке исправлены", en: "The delivery is corrected"}
     fields: *correction
