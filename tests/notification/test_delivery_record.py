@@ -118,7 +118,8 @@ def stop(story, is_death):
 def test_time_to_complain_about_a_stop_runs_from_its_delivery():
     story = CaseOfToday().bring_to_decision().grant()
     stopped = stop(story, is_death=False)
-    assert [notice.kind for notice in list_undelivered_notices(story.case)] == ["stop"]
+    [notice] = list_undelivered_notices(story.case)
+    assert "11 марта 2026" in build_letter(story.case, notice, specimen=False).values["given"][-1]["ru"]
     assert list_contestable_decisions(story.case, from_delivery=True)[0].complain_by is None
     record(story, stopped, "post 18")
     assert list_contestable_decisions(story.case, from_delivery=True)[0].complain_by == local_time("2026-06-18 18:30")

@@ -12,11 +12,13 @@ from shared.case.case import Case
 from shared.case.disputes.complaint_period import find_decision_event
 from shared.case.disputes.complaints import list_complaints
 from shared.case.money.recalculations import list_signed_recalculations
+from shared.contracts.commission import GrantStopped
 from shared.contracts.conversation import MessagePosted
 from shared.contracts.intake import ApplicationRefused
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.result import ResultIssued
 from shared.documents.rendering import PdfDocument
+from shared.procedure.display_names import get_display_names
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import load_display_names
 
@@ -65,8 +67,17 @@ def build_letter(case: Case, notice: Notice, specimen: bool) -> PdfDocument:
         repeated = () if "says" in message else ("due", "until", "place")  # An act's own sentence may say more.
         params = {name: value for name, value in message["params"].items() if name not in repeated}
         message = {**message, "params": {**params, "next_step": step}}
-    values = build_letter_values(case, message, notice.trigger.at)
+    values = build_letter_values(case, message, notice.trigger.at) | {"given": _list_headlines(case, notice)}
     return PdfDocument("notice", case.edition, case.calendar.to_local_date(notice.trigger.at), values, specimen)
+
+
+def _list_headlines(case: Case, notice: Notice) -> list[dict[str, str]]:
+    """Say what the cabinet shows around a message: the service, and the day from which a benefit is stopped."""
+    lines = [get_display_names(case.edition).short.text_by_language]
+    if isinstance(stopped := notice.trigger.body, GrantStopped):
+        text = load_display_names("notices")["stopped-since"]
+        lines.append({language: text.render(language, {"day": stopped.since}) for language in LANGUAGES})
+    return lines
 
 
 def _spell_out_question(case: Case, notice: Notice) -> dict[str, Any]:

@@ -2,9 +2,9 @@ commands:
   notify:
     title: {kk: "Өтініш берушіге хабарлау", ru: "Сообщить заявителю решение", en: "Notify the applicant of the decision"}
     effect:
-      kk: Өтініш беруші шешімді біледі, хабарланған күні іске жазылады. Хабарламада сіздің аты-жөніңіз бен қолыңыз болады.
-      ru: Заявитель узнает решение, день сообщения запишется в дело. В уведомлении будут ваше имя и подпись.
-      en: The applicant is notified of the decision, and the date is recorded in the case. The notice carries your name and signature.
+      kk: Хабарламада сіздің аты-жөніңіз бен қолыңыз болады, оның күні іске жазылады. Ол өтініш берушіге басқа жолмен жетпесе, қағазды тапсыру керек.
+      ru: В уведомлении будут ваше имя и подпись, его день запишется в дело. Если иначе оно до заявителя не дойдёт, бумагу нужно вручить.
+      en: The notice carries your name and signature, and its date is recorded in the case. If nothing else reaches the applicant, the paper must be handed over.
     done: {kk: "Шешім туралы хабарлау жазылды", ru: "Уведомление о решении записано", en: "The notice of the decision is recorded"}
     fields:
       outcome: {title: {kk: "Не хабарланады", ru: "О чём сообщаем", en: "What is announced"}}

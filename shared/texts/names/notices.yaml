@@ -15,3 +15,4 @@ invitation-to-sign: {kk: Шартқа қол қоюға шақыру, ru: При
 account: {kk: Шотты сұрату, ru: Запрос счёта, en: Request for an account}
 benefit-end: {kk: Көмектің аяқталуы туралы ескерту, ru: Напоминание об окончании помощи, en: Reminder that the benefit ends}
 question: {kk: "Құжат: {document}. Хабар мәтіні: «{text}»", ru: "Документ: {document}. Текст сообщения: «{text}»", en: "Document: {document}. The message reads: “{text}”"}
+stopped-since: {kk: "Тоқтатылған күні: {day}", ru: "Прекращено с {day}", en: "Stopped from {day}"}
