@@ -414,7 +414,7 @@ async def open_operators_page(installation: Installation, address: str, awaited:
     return page
 
 
-CABINET_SPAN = "view cabinet, expiring, queue ApplicationAdmitted"
+CABINET_SPAN = "view cabinet, expiring, queue, undelivered ApplicationAdmitted"
 
 
 class TestTracePage:

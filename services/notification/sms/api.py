@@ -5,7 +5,8 @@ from datetime import UTC, datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Query, Request, Response
+from fastapi import APIRouter, Depends, Query, Request
+from fastapi.responses import PlainTextResponse
 
 from services.notification.mail.domain import EmailDelivery
 from services.notification.mail.metrics import CHANNEL_COUNTERS
@@ -28,13 +29,13 @@ def build_report_url(base_url: str, secret: bytes, message: UUID) -> str:
     return f"{base_url}{REPORTS_PATH}?message={message}&digest={_compute_digest(secret, message)}&status=%d"
 
 
-@router.get(REPORTS_PATH, summary="Take the SMS gateway's delivery report", response_class=Response)
+@router.get(REPORTS_PATH, summary="Take the SMS gateway's delivery report", response_class=PlainTextResponse)
 async def take_sms_report(
     request: Request,
     message: Annotated[UUID, Query(description="The id of the message in the cabinet")],
     digest: Annotated[str, Query(pattern="^[0-9a-f]{64}$", description="Proves that Reglament gave out this URL")],
     status: Annotated[ReportStatus, Query(description="1: delivered; 2: undeliverable; 16: rejected by the provider")],
-) -> Response:
+) -> str:
     """Kannel gets this URL with each SMS, and calls it only with GET. A repeated report changes nothing."""
     if not hmac.compare_digest(digest, _compute_digest(request.app.state.secret, message)):
         raise UnknownSms
@@ -52,7 +53,7 @@ async def take_sms_report(
 
     if (await get_service_node(request).execute_command(record_sms_report, SYSTEM_ACTOR)).result == "new":
         CHANNEL_COUNTERS["sms", "refused" if failure else "delivered"].inc()
-    return Response()
+    return "OK"
 
 
 def _compute_digest(secret: bytes, message: UUID) -> str:

@@ -103,7 +103,7 @@ ResultPrepared: {kk: Нәтиже құжаттары дайындалды, ru: �
 ResultSigned: {kk: Нәтижеге қол қойылды, ru: Результат подписан, en: The result was signed}
 ResultRegistered: {kk: Нәтиже тіркелді, ru: Результат зарегистрирован, en: The result was registered}
 ResultIssued: {kk: Нәтиже өтініш берушіге берілді, ru: Результат выдан заявителю, en: The applicant was given the result}
-ApplicantNotified: {kk: Өтініш берушіге хабарланды, ru: Заявителю сообщено, en: The applicant was notified}
+ApplicantNotified: {kk: Өтініш берушіге хабарлама ресімделді, ru: Оформлено уведомление заявителю, en: A notice to the applicant was issued}
 ActionEscalated: {kk: Мерзімнің өткені басшыға хабарланды, ru: Руководителю сообщено о просрочке, en: The head was notified of a missed deadline}
 EscalationWithdrawn: {kk: Мерзім өтті деген хабар қайтарылды, ru: Сообщение о просрочке отозвано, en: The notice of a missed deadline was withdrawn}
 ActionDueSoon: {kk: Мерзім аяқталуға жақын екені ескертілді, ru: Напомнено о близком сроке, en: A deadline reminder was sent}

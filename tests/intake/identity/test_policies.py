@@ -22,6 +22,7 @@ ALL_POLICIES = [
     "strong-login",
     "complete-contracts",
     "hearing",
+    "delivery",
     "budget-by-payment-year",
 ]
 
