@@ -106,7 +106,13 @@ class TestIntroducingAnAct:
         (command,) = (await counter.get(f"/procedures/{IDEAS_PROCEDURE}/commands", Role.OPERATOR, provider=None)).json()
         field = command["form"]["properties"]["policies"]
         assert [option["const"] for option in field["items"]["oneOf"]] == ALL_POLICIES
-        assert field["default"] == [name for name in ALL_POLICIES if name != "budget-by-payment-year"]
+        assert field["default"] == ["four-eyes", "separate-duties", "strong-login", "complete-contracts", "hearing"]
+
+    async def test_form_preselects_delivery_for_a_frontend_that_keeps_to_it(self, counter, monkeypatch) -> None:
+        monkeypatch.setitem(counter.client.headers, "Reglament-Policy", "delivery")
+        (command,) = (await counter.get(f"/procedures/{IDEAS_PROCEDURE}/commands", Role.OPERATOR, provider=None)).json()
+        preselected = command["form"]["properties"]["policies"]["default"]
+        assert preselected == [name for name in ALL_POLICIES if name != "budget-by-payment-year"]
 
     @pytest.mark.parametrize(
         ("fields", "expected"), [({}, []), ({"policies": ["four-eyes"]}, [("abai", "four-eyes")])], ids=["none", "one"]

@@ -14,6 +14,7 @@ from services.intake.regulations.act.figures import (
     list_reference_amount_codes,
 )
 from services.intake.regulations.act.refusals import LargeChangeOfFigure
+from shared.case.delivery.guard import IS_DELIVERY_REQUESTED
 from shared.case.policies import RECOMMENDED_POLICIES, Policy
 from shared.procedure.act import LegalAct, RegulationEdition
 from shared.procedure.display_names import get_display_names
@@ -112,6 +113,8 @@ def _build_copy_act_for_region_command(
     if edition.act.template:  # The copy remains the same law.
         presets |= {"number": edition.act.number, "adopted": edition.act.adopted.isoformat()}
         presets |= {"registered": None, "registered_as": None}
+    # Under `delivery`, a frontend that cannot record a hand-over could not finish its cases.
+    policies = [policy for policy in RECOMMENDED_POLICIES if policy != Policy.DELIVERY or IS_DELIVERY_REQUESTED.get()]
     return CandidateCommand(
         "take-over-act",
         handlers.adapt_act_for_region,
@@ -123,7 +126,7 @@ def _build_copy_act_for_region_command(
         },
         # This act already exists, so a dry run writes nothing.
         example={"code": act} | ({"since": edition.act.in_force.since.isoformat()} if edition.act.template else {}),
-        schema=schemas | {"policies": list_field(default=[*RECOMMENDED_POLICIES])},
+        schema=schemas | {"policies": list_field(default=policies)},
     )
 
 
