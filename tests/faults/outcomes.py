@@ -62,9 +62,8 @@ async def check_event_counts(
 ) -> list[str]:
     rows = [row for store in stores.values() for row in await store.pool.fetch(COUNT_OWN_EVENTS_SQL, application)]
     actual = dict(sum((Counter({r["type"]: r["count"]}) for r in rows), Counter[str]()))
-    if (
-        actual.get("NoticeShown") == 1
-    ):  # It is left out if the applicant signs before the reaction runs, but never doubled.
+    # `NoticeShown` is left out if the applicant signs before the reaction runs, but never doubled.
+    if actual.get("NoticeShown") == 1:
         del actual["NoticeShown"]
     return [] if actual == EXPECTED_EVENTS[name] else [f"{name} {application} has the facts {actual}"]
 

@@ -7,7 +7,6 @@ import httpx
 import pytest
 
 from services.notification.cabinet.messages import build_applicant_messages
-from services.notification.cabinet.turns import list_applicant_turns
 from services.notification.main import build
 from services.notification.notice.handlers import record_notice_to_applicant
 from services.notification.sms import kannel
@@ -195,12 +194,10 @@ class TestInvitationToSign:
         await scene.project()
 
     async def test_sms_states_the_deadline_of_the_turn(self, scene: SmsScene, gateway: FakeKannel) -> None:
+        """Ten working days from 9 December, over the holidays of the 16th and 17th, end on the 25th."""
         await scene.send()
-        case = await scene.story.load_case("notification")
-        [turn] = list_applicant_turns(case)
-        assert turn.due
         [text] = [sms["text"] for sms in gateway.requests if "подписать" in sms["text"]]
-        assert text.endswith(f"Крайний срок: {turn.due:%d.%m.%Y} 18:30.")
+        assert text.endswith("Крайний срок: 25.12.2019 18:30.")
 
     async def test_nobody_is_invited_after_signing(self, scene: SmsScene, gateway: FakeKannel) -> None:
         await scene.story.sign_contract("applicant", 10)
