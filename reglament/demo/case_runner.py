@@ -100,6 +100,8 @@ def _list_paid_amounts(chain: list[dict[str, Any]]) -> list[str]:
 
     A payment is listed once, even if both a cancelled case and its replacement show it.
     """
+    if (grant := chain[-1]["grant_payment"]) and grant["outcome"] == "paid":
+        return [grant["sum"]]
     payments = (payment for case in chain if case["given"] for payment in case["given"]["payments"])
     return [amount for _, amount in dict.fromkeys((p["at"], p["sum"]) for p in payments if not p["back"])]
 

@@ -192,7 +192,8 @@ class ExampleCaseDriver(ScriptedCase):
             if rival not in self.rivals and (datetime.fromisoformat(at) < now or act.do != "register"):
                 await self.move_clock(at)
                 other = self._create_rival_driver(name, rival.name)
-                await other.perform_action_now(ScriptedCaseAction(do="register", at=at, amount=rival.amount))
+                filing = ScriptedCaseAction(do="register", at=at, amount=rival.amount, answers=rival.answers)
+                await other.perform_action_now(filing)
                 self.rivals[rival] = other.application
                 self._rival_drivers.append(other)
 

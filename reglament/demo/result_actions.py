@@ -11,6 +11,7 @@ from reglament.demo.scripted_case import ScriptedCase
 from reglament.examples.format import (
     ScriptedCaseAction,
 )
+from shared.case.money.payment_details import pays_by_contract
 from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
 
 
@@ -67,7 +68,12 @@ class ResultActions:
         )
 
     async def record_payment(self, act: ScriptedCaseAction) -> str:
-        """Record that the benefit was paid to the people on the application's list, or else to the applicant."""
+        """Record that the money was paid to the people on the application's list, or else to the applicant."""
+        if pays_by_contract(self.case.procedure):
+            day = self.case.parse_local_time(act.at).date()
+            return await self.case.send_command(
+                "executor", *step_requests.record_contract_payment(self.case.application, day)
+            )
         if not self.case.procedure.people:
             await self.case.wait_until_service_has_events("commission", self.case.after)
             return await self.case.send_command(

@@ -17,6 +17,7 @@ from reglament.examples.format import (
     ScriptedCaseAction,
 )
 from shared.case.disputes.refusal_grounds import list_refusal_grounds
+from shared.case.money.payment_details import pays_by_contract
 from shared.procedure.act import LegalActValidityPeriod
 from shared.procedure.answers import flatten_answers
 from shared.procedure.checks import RegulationFault
@@ -104,8 +105,8 @@ def _check_refusal_ground(
 
 def _check_scripted_action(act: ScriptedCaseAction, procedure: Procedure) -> Iterator[tuple[str, str]]:
     steps = [step for _, step in procedure.steps.values() if step.kind == act.do]
-    pays_benefit = act.do == "pay" and procedure.gives is not None
-    if act.do in STEP_KINDS and not steps and not pays_benefit:
+    pays_applicant = act.do == "pay" and (procedure.gives is not None or pays_by_contract(procedure))
+    if act.do in STEP_KINDS and not steps and not pays_applicant:
         yield "do", f"no action of this procedure has a step of the kind {act.do}"
     outcomes = STEP_KINDS[act.do].outcomes if act.do in STEP_KINDS else ()
     outcomes = COMPLAINT_OUTCOMES if act.do == "decide-complaint" else outcomes

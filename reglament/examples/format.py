@@ -115,6 +115,10 @@ class Rival(RegulationModel):
     amount: Tenge | None = None
     points: CommissionMemberScores = Field(min_length=1)
     at: LocalTime | None = None
+    answers: dict[str, JsonValue] | None = None
+
+    def __hash__(self) -> int:
+        return hash(self.name)
 
 
 class EnteredFigure(RegulationModel):

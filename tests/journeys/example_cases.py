@@ -8,7 +8,9 @@ from shared.procedure.editions import PublishedEdition, load_all_editions
 
 BUNDLED_CASES = [(code, name) for code in sorted(load_all_editions()) for name in sorted(find_example_case_files(code))]
 CASES_OF_TODAY = [
-    (code, name) for code, name in BUNDLED_CASES if code.startswith(("example-2026/", "social-code-2026/"))
+    (code, name)
+    for code, name in BUNDLED_CASES
+    if code.startswith(("example-2026/", "example-grants-2026/", "social-code-2026/"))
 ]
 """The cases under today's general law, with its hearings and complaints."""
 ALL_EXAMPLE_CASES = [case for case in BUNDLED_CASES if case not in CASES_OF_TODAY]
