@@ -4130,6 +4130,8 @@ class NoticeDeliveryResponse(TypedDict):
     due: str | None
     recorded_by: str | None
     note: str | None
+    is_decided_early: bool
+    kept_because: str | None
     sms_text: str | None
 
 
@@ -4270,7 +4272,7 @@ class WorkQueueTaskResponse(TypedDict):
     title: str
     step: str
     step_title: str
-    kind: Literal["register", "assign", "check", "send", "bring", "examine", "pass-on", "inquire", "report", "compute-income", "convene", "sit", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "determine", "pay", "prepare-result", "sign-result", "register-result", "issue", "sign-contract", "notify", "pass_on_complaint", "answer_complaint", "resume_benefit", "carry_out", "decide_revocation"]
+    kind: Literal["register", "assign", "check", "send", "bring", "examine", "pass-on", "inquire", "report", "compute-income", "convene", "sit", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "determine", "pay", "prepare-result", "sign-result", "register-result", "issue", "sign-contract", "notify", "pass_on_complaint", "answer_complaint", "resume_benefit", "carry_out", "decide_revocation", "review_early_decision"]
     part: str | None
     role: Literal["applicant", "representative", "chancellery", "head", "executor", "institute-head", "institute-expert", "secretary", "member", "chair", "financial-agency", "site-commission", "district-department", "registry-officer", "evaluator", "evaluated-body", "reporter", "operator", "auditor", "system", "agency", "payer"]
     role_name: str

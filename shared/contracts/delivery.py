@@ -31,6 +31,13 @@ class NoticeHandedOver(CaseFact):
     note: Personal | None = None
 
 
+class EarlyDecisionKept(CaseFact):
+    """The head recorded why a decision stands, although the `NoticeHandedOver` event `record` shows that it came too early."""
+
+    record: UUID
+    reason: Personal
+
+
 class SmsAccepted(CaseFact):
     """The gateway accepted the SMS about a message. That is not yet a delivery."""
 

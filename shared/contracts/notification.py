@@ -10,6 +10,7 @@ class ApplicantNotified(CaseFact):
     """The applicant was formally notified. The text is rendered from `template` and the events of the case.
 
     `awaits_hand_over` says that a notice on `paper` was only signed so far. Its delivery is recorded separately.
+    `states_next_step` says that the letter of an automatic notice tells a winner how and by when to sign.
     """
 
     notice: UUID
@@ -17,6 +18,7 @@ class ApplicantNotified(CaseFact):
     channel: Literal["cabinet", "paper"]
     explains_complaint: ExplainsComplaint = False
     awaits_hand_over: bool = False
+    states_next_step: bool = False
 
 
 class ActionEscalated(CaseFact):

@@ -166,6 +166,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         notification.NoticeNotDelivered,
         delivery.NoticeShown,
         delivery.NoticeHandedOver,
+        delivery.EarlyDecisionKept,
         delivery.SmsAccepted,
         delivery.SmsDelivered,
         delivery.SmsNotDelivered,

@@ -65,6 +65,8 @@ CODES_OF_DEADLINES_WITHOUT_STEP: tuple[str, ...] = get_args(DeadlineBesideStepsC
 """The deadlines that belong to no step. A procedure's own codes have no underscore, so they never collide with these."""
 DECIDE_REVOCATION_TASK_CODE = "decide_revocation"
 """The task that belongs to no step and has no deadline: to end the hearing before a revocation."""
+REVIEW_EARLY_DECISION_TASK_CODE = "review_early_decision"
+"""Another such task: to review a decision that relied on a wrong record of a delivery."""
 
 PARTICIPANT_ROLES = tuple(
     dict.fromkeys(

@@ -670,6 +670,7 @@ contract-declined:
     en: "Declined at: {at:instant}. The case has ended."
 case-closed:
   values: [reason]
+  sms: *decision-sms
   title: {kk: Іс жабылды, ru: Дело закрыто, en: The case was closed}
   text:
     kk: "Шартқа мерзімінде қол қойылмады. Себебі: {reason}"

@@ -7,7 +7,12 @@ from pydantic import WithJsonSchema
 
 from shared.contracts.open_schemas import KNOWN_VALUES_KEY
 from shared.identity.roles import Role
-from shared.procedure.kinds import CODES_OF_DEADLINES_WITHOUT_STEP, DECIDE_REVOCATION_TASK_CODE, STEP_KINDS
+from shared.procedure.kinds import (
+    CODES_OF_DEADLINES_WITHOUT_STEP,
+    DECIDE_REVOCATION_TASK_CODE,
+    REVIEW_EARLY_DECISION_TASK_CODE,
+    STEP_KINDS,
+)
 from shared.texts.texts import load_display_names
 
 
@@ -46,7 +51,10 @@ StepOutcomeCode = Annotated[
 
 StepKindCode = Annotated[str, build_enum_schema(STEP_KINDS)]
 TaskKindCode = Annotated[
-    str, build_enum_schema([*STEP_KINDS, *CODES_OF_DEADLINES_WITHOUT_STEP, DECIDE_REVOCATION_TASK_CODE])
+    str,
+    build_enum_schema(
+        [*STEP_KINDS, *CODES_OF_DEADLINES_WITHOUT_STEP, DECIDE_REVOCATION_TASK_CODE, REVIEW_EARLY_DECISION_TASK_CODE]
+    ),
 ]
 """The kind of a task's step, or the task's own code if it belongs to no step."""
 RoleCode = Annotated[str, build_enum_schema(Role)]

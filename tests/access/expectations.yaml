@@ -504,6 +504,7 @@ notification:
   GET /applications/{application}/deliveries: officials auditor
   GET /applications/{application}/notices/{notice}/letter: officials auditor
   POST /applications/{application}/notices/{notice}/hand-over: officials
+  POST /applications/{application}/notices/{notice}/kept-decision: head
   GET /hand-overs: officials*
   GET /hand-overs/count: officials*
   GET /notices/packet: summary-readers

@@ -13,7 +13,14 @@ from shared.case.disputes.grievances import list_contestable_decisions
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.contracts.commission import GrantStopped
 from shared.contracts.conversation import MessagePosted
-from shared.contracts.delivery import NoticeHandedOver, NoticeShown, SmsAccepted, SmsDelivered, SmsNotDelivered
+from shared.contracts.delivery import (
+    EarlyDecisionKept,
+    NoticeHandedOver,
+    NoticeShown,
+    SmsAccepted,
+    SmsDelivered,
+    SmsNotDelivered,
+)
 from shared.contracts.hearing import ApplicantObjected
 from shared.contracts.notification import NoticeDelivered, NoticeNotDelivered
 from tests.notification.case_of_today import CaseOfToday, announce, personal
@@ -69,6 +76,23 @@ def test_time_to_object_runs_from_the_first_delivery(outcomes, way, object_until
     assert [notice.kind for notice in list_undelivered_notices(story.case)] == ([] if way else ["refusal-hearing"])
     step = build_application_state(story.case)["next_step"]
     assert (step["action"], step["due"]) == ("object", story.case.format_local_time(march(object_until)))
+
+
+@pytest.mark.parametrize(
+    ("correction", "is_early"), [("retracted 12", True), ("post 10", True), ("post 06", False), ("sms 12", False)]
+)
+def test_head_reviews_a_refusal_that_a_corrected_delivery_makes_early(correction, is_early):
+    story = CaseOfToday().bring_to_decision()
+    announcement = announce(story, "2026-03-05 15:00")
+    record(story, announcement, "in-person 05")
+    story.complete("determine", "2026-03-12 09:00", outcome="refused")
+    story.complete("notify", "2026-03-12 09:00", "notification", outcome="refused")
+    record(story, announcement, correction)
+    tasks = [(row["step"], row["role"]) for row in story.build_queue_rows()]
+    assert tasks == [("review_early_decision", "head")] * is_early
+    kept = EarlyDecisionKept(happened_at=march("13 10:00"), record=story.events[-1].id, reason=personal("Тыңдалды"))
+    story.add(kept, "notification")
+    assert story.build_queue_rows() == []
 
 
 def test_objection_proves_the_delivery_of_its_own_announcement_only():

@@ -135,3 +135,5 @@ async def test_winner_reads_the_same_next_step_everywhere(harness, story, clerk)
         "countersign",
         [],
     )
+    unsigned = build_notice_document(await story.load_case("notification"), list_notice_ids(case)[-1], specimen=False)
+    assert unsigned.values["text"]["ru"].endswith(paragraph)

@@ -20,6 +20,11 @@ async def check_deliveries(record: NoticeRecord, case: KnownCase) -> set[str]:
     shown = await record.world.office.find("official", f"{NOTIFICATION}/applications/{case.id}/deliveries")
     for notice in shown:
         _check_delivery_agrees(record, case, notice)
+        if right := record.crossed.pop(notice["id"], None):
+            require(
+                notice["is_decided_early"], f"lost-unnoticed {right}", f"nobody reviews the decision in {case.name}"
+            )
+            record.situations[f"to review: {right}"] += 1
         if notice["state"] == "sending":
             await _check_wait_is_short(record, notice)
         elif notice["state"] == "to-hand-over":

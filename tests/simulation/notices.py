@@ -57,6 +57,7 @@ class NoticeRecord:
 
     - `cabinets`: since when each account can log in.
     - `limits`: the notice that started a time limit, by the case's name and the right.
+    - `crossed`: the rights that the last command took too early, by the notice whose record was still on its way.
     - `situations`: counts what the history has met.
     """
 
@@ -64,6 +65,7 @@ class NoticeRecord:
     mail: MailServer
     cabinets: dict[str, date] = field(default_factory=dict)
     limits: dict[tuple[str, str], Notice] = field(default_factory=dict)
+    crossed: dict[str, str] = field(default_factory=dict)
     moved_days: set[date] = field(default_factory=set)
     situations: Counter[str] = field(default_factory=Counter)
     _policies: dict[str, bool] = field(default_factory=dict)
@@ -71,20 +73,22 @@ class NoticeRecord:
     _papers: dict[str, date] = field(default_factory=dict)
     _replies: dict[str, date] = field(default_factory=dict)
     _contestable: dict[str, Notice] = field(default_factory=dict)
-    _is_change_in_transit: bool = False
+    _is_policy_in_transit: bool = False
+    _records_in_transit: set[str] = field(default_factory=set)
     _seen_events: int = 0
 
     def switch_policy(self, policy: str, is_on: bool) -> None:
         self._policies[policy] = is_on
-        self._is_change_in_transit = True
+        self._is_policy_in_transit = True
 
     def note_command(self, move: Move, offer: Json, body: Json) -> None:
+        self.crossed.clear()
         if move.do not in ("record-hand-over", "correct-hand-over", "correct-delivery"):
             return
         is_explained = body["way"] not in ("refused", "not-found", "retracted") or body.get("note")
         require(is_explained, "excuse-without-reason", f"{body['way']} was recorded without a note")
-        self._is_change_in_transit = True
         notice = offer["item"]
+        self._records_in_transit.add(notice)
         record = Delivery(date.fromisoformat(body["on"]), body["way"])
         if self._hand_overs.pop(notice, None) != record:  # A new record voids the earlier letters and e-mails.
             self._papers.pop(notice, None)
@@ -123,7 +127,9 @@ class NoticeRecord:
                 self._note_notice(case, event, Notice(str(row.id), parse_day(data["happened_at"])))
                 self._note_delivery(event, str(row.id))
         self._seen_events = len(system.network.published)
-        self._is_change_in_transit &= not system.is_settled
+        if system.is_settled:
+            self._is_policy_in_transit = False
+            self._records_in_transit.clear()
 
     def _note_notice(self, case: KnownCase, event: Json, notice: Notice) -> None:
         match event:
@@ -177,16 +183,19 @@ class NoticeRecord:
         return []
 
     async def _check_loss(self, case: KnownCase, right: str, notice: Notice | None) -> None:
-        """A service cannot obey a policy or a hand-over that has not reached it."""
-        if notice is None or self._is_change_in_transit:
+        """A service cannot obey what has not reached it. If a decision crosses a hand-over, the head must review it."""
+        if notice is None or self._is_policy_in_transit:
             return
         delivery = self.find_delivery(notice, self.cabinets.get(case.applicant))
         if not self._policies.get("delivery"):
             self.situations["lost untold, without the policy"] += delivery is None
             return
+        end = delivery and await self._count_time_limit(right, delivery.day)
+        is_over = end and (notice.id in self._replies or self.world.office.system.clock.at >= end)
+        if not is_over and notice.id in self._records_in_transit:
+            self.crossed[notice.id] = right
+            return
         require(delivery, f"lost-untold {right}", f"the notice of {notice.sent_on} in {case.name} has reached nobody")
-        end = await self._count_time_limit(right, delivery.day)
-        is_over = notice.id in self._replies or self.world.office.system.clock.at >= end
         require(is_over, f"lost-early {right}", f"{case.name} was told on {delivery.day}, and had until {end}")
         self.situations[f"lost: {right}{' by protocol' if right == 'refusal' and case.sitting else ''}"] += 1
         self.situations[f"lost after: {delivery.way}"] += 1

@@ -117,6 +117,27 @@ async def test_refusal_that_ignores_the_delivery_is_found(
     assert (await replay(office, hasty, "moves")).violation.invariant == invariant
 
 
+@pytest.mark.parametrize(
+    ("name", "right"),
+    [("refusal-waits-for-a-late-email", "refusal"), ("late-invitation-leaves-time-to-sign", "contract")],
+)
+async def test_decision_that_crosses_a_retracted_delivery_goes_to_the_head(
+    office: Office, monkeypatch: pytest.MonkeyPatch, name: str, right: str
+) -> None:
+    *moves, decision = [move for move in load_history(name) if move.do not in ("cabinet", "mail")]
+    enter = {"way": "in-person", "on": "day+0", "note": "Text"}
+    record = Move("record-hand-over", at="notification A", enter=enter, nth=int(right == "contract"))
+    retraction = replace(record, do="correct-hand-over", enter=enter | {"way": "retracted"}, nth=0, lag=1)
+    crossing = [record, Move("wait", enter={"days": 21}), retraction, decision]
+    monkeypatch.setattr(office.system, "lag", AsyncMock())
+    history = await replay(office, [Move("mail", enter={"server": "away"}), *moves, *crossing], "moves")
+    assert_invariants_held(history)
+    assert history.moves[-4:] == crossing
+    assert history.player.notices.situations[f"to review: {right}"] == 1
+    keeping = Move("keep-early-decision", at="notification A")
+    assert [await history.player.play(keeping) for _ in range(2)] == [True, False]
+
+
 async def test_shrinking_keeps_only_the_needed_moves(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
     async def forbid_grants(player: Player) -> None:
         await player.settle()

@@ -14,8 +14,9 @@ from services.notification.cabinet.turns import list_applicant_turns
 from shared.case.case import Case
 from shared.case.disputes.complaint_period import find_contestable_decision
 from shared.case.disputes.remedies import describe_how_to_complain, describe_remedies_against_refusal, find_refusal
-from shared.case.events import CaseEvent
+from shared.case.events import CaseEvent, CaseEventSet
 from shared.case.money.benefit_texts import TextByLanguage
+from shared.contracts.common import StartsClock, StopsClock
 from shared.contracts.intake import ApplicationRefused
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.result import ResultIssued
@@ -73,10 +74,9 @@ def build_notice_document(
     # The letter's heading has the number, and a refusal prints each answer below its objection.
     params = {name: value for name, value in notice_message["params"].items() if name not in ("number", "answers")}
     outcome = _find_outcome_announced_to_applicant(case.events[UUID(event_id)])
-    # Only a signed letter is stored. Any other would change its text as the case goes on.
-    turns = list_applicant_turns(case) if signature and outcome == "granted" else ()
-    if signing := next((turn for turn in turns if turn.action == "sign-contract"), None):
-        params["next_step"] = {language: describe_turn(case, signing, language) for language in LANGUAGES}
+    as_sent = case if signature else _rewind_to_notice(case, case.events[UUID(event_id)])
+    if as_sent and outcome == "granted":
+        params |= _describe_signing(as_sent)
     printed = {**notice_message, "params": params}
     values = {
         **build_letter_values(case, printed, at),
@@ -89,6 +89,20 @@ def build_notice_document(
     }
     document = PdfDocument("notice", case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
     return attach_objection_answers(document, case) if outcome == "refused" else document
+
+
+def _rewind_to_notice(case: Case, notice: CaseEvent) -> Case | None:
+    """Return the case as it was at the notice. An unsigned letter is not stored, and its text must never change."""
+    if not (isinstance(notice.body, ApplicantNotified) and notice.body.states_next_step):
+        return None
+    events = case.events.values()
+    pauses = (event for event in events if isinstance(event.body, StopsClock | StartsClock) and event.at <= notice.at)
+    return case.copy_with_events([*CaseEventSet(events).get_transitive_event_dependencies(notice), *pauses])
+
+
+def _describe_signing(case: Case) -> dict[str, Any]:
+    turn = next((turn for turn in list_applicant_turns(case) if turn.action == "sign-contract"), None)
+    return {"next_step": {language: describe_turn(case, turn, language) for language in LANGUAGES}} if turn else {}
 
 
 def build_letter_values(case: Case, message: dict[str, Any], at: datetime) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from pydantic import AwareDatetime
 from pydantic_core import from_json
 
 from services.notification.delivery import projections
-from services.notification.delivery.notices import list_notices
+from services.notification.delivery.notices import find_notice
 from services.notification.delivery.papers import build_letter
 from services.notification.delivery.queries import describe_deliveries, describe_task
 from services.notification.delivery.schemas import HandOverCount, NoticeDeliveryResponse, NoticeToHandOver
@@ -66,7 +66,7 @@ async def list_notice_deliveries(
 ) -> list[NoticeDeliveryResponse]:
     work, case = await _open_case(request, caller, application)
     deliveries = await describe_deliveries(get_service_node(request), work, case, language)
-    if any(delivery.note for delivery in deliveries):
+    if any(delivery.note or delivery.kept_because for delivery in deliveries):
         await log_data_access(request, caller, [application])
     return deliveries
 
@@ -78,7 +78,7 @@ async def list_notice_deliveries(
 )
 async def download_notice_letter(request: Request, application: UUID, notice: UUID, caller: CaseReader) -> Response:
     _, case = await _open_case(request, caller, application)
-    if (found := next((one for one in list_notices(case) if one.id == notice), None)) is None:
+    if (found := find_notice(case, notice)) is None:
         raise NotFound
     await log_data_access(request, caller, [application])
     return await serve_pdf(request, build_letter(case, found, is_demo_installation(request)), None)

@@ -5,7 +5,8 @@ from dataclasses import replace
 from datetime import datetime
 from typing import get_args
 
-from services.notification.delivery.handlers import record_hand_over
+from services.notification.delivery.early_decisions import find_early_decisions, iter_lost_rights
+from services.notification.delivery.handlers import keep_early_decision, record_hand_over
 from services.notification.delivery.notices import does_notice_matter, list_notices
 from shared.case.case import Case
 from shared.case.delivery.record import find_hand_over
@@ -16,11 +17,17 @@ from shared.web.available_commands.offer import CandidateCommand
 
 
 def list_hand_over_commands(case: Case, now: datetime, language: Language) -> Iterator[CandidateCommand]:
-    for notice in [] if case.registered.channel == "portal" else list_notices(case):
-        delivery, record = notice.delivery, find_hand_over(case, notice.id)
-        if (delivery and delivery.way in ("cabinet", "reply")) or not does_notice_matter(case, notice):
-            continue
+    notices = [] if case.registered.channel == "portal" else list_notices(case)
+    relied_on = {lost.notice for lost in iter_lost_rights(case)} if notices else set()
+    early = find_early_decisions(case) if relied_on else {}
+    for notice in notices:
         path = {"application": case.application, "notice": notice.id}
+        if notice.id in early and early[notice.id].kept is None:
+            yield CandidateCommand("keep-early-decision", keep_early_decision, path, item=str(notice.id))
+        delivery, record = notice.delivery, find_hand_over(case, notice.id)
+        is_wanted = notice.id in (relied_on if delivery else early) or does_notice_matter(case, notice)
+        if not is_wanted or (delivery and delivery.way in ("cabinet", "reply")):
+            continue
         if record:
             offer = CandidateCommand("correct-hand-over", record_hand_over, path)
         elif delivery:

@@ -4,15 +4,16 @@ from datetime import date, datetime, time
 from uuid import UUID
 
 from services.notification.delivery import refusals
-from services.notification.delivery.commands import RecordHandOver
-from services.notification.delivery.notices import Notice, list_notices, list_undelivered_notices
+from services.notification.delivery.commands import KeepEarlyDecision, RecordHandOver
+from services.notification.delivery.early_decisions import find_early_decisions
+from services.notification.delivery.notices import Notice, find_notice, list_undelivered_notices
 from shared.case.case import Case
 from shared.case.delivery.record import Delivery, find_hand_over
 from shared.case.loading import load_case
 from shared.case.people.notice_channels import can_notify_applicant_online, find_start_of_online_access
-from shared.contracts.delivery import NoticeHandedOver, NoticeShown
+from shared.contracts.delivery import EarlyDecisionKept, NoticeHandedOver, NoticeShown
 from shared.contracts.personal import Personal
-from shared.identity.roles import OFFICIAL_ROLES
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 from shared.web.command_router import CommandRouter
@@ -33,7 +34,7 @@ async def record_hand_over(
     authorize_record_of_delivery(work, acting.caller, case)
     require_expected_version(acting.expected_versions, len(case.events))
     case.require_not_erased()
-    if (found := next((one for one in list_notices(case) if one.id == notice), None)) is None:
+    if (found := find_notice(case, notice)) is None:
         raise NotFound
     if not command.note and (command.is_correction or command.way in ("refused", "not-found", "retracted")):
         raise refusals.HandOverNeedsNote
@@ -61,6 +62,23 @@ def _is_repeated(case: Case, earlier: Delivery | None, command: RecordHandOver, 
         return False
     to_day = case.calendar.to_local_date
     return (earlier.way, to_day(earlier.at), earlier.note) == (command.way, to_day(told_at), command.note or None)
+
+
+@router.command("/notices/{notice}/kept-decision", "Record why an early decision stands", roles=[Role.HEAD])
+async def keep_early_decision(
+    work: UnitOfWork, acting: ActorContext, application: UUID, notice: UUID, command: KeepEarlyDecision
+) -> str:
+    case = await load_case(work, application)
+    acting.caller.require_service_provider_role(Role.HEAD, provider=case.registered.provider)
+    acting.set_actor_role(work, Role.HEAD, provider=case.registered.provider)
+    require_expected_version(acting.expected_versions, len(case.events))
+    if (early := find_early_decisions(case).get(notice)) is None:
+        raise NotFound
+    if early.kept is None:
+        reason = Personal(person=case.person, text=command.reason)
+        kept = EarlyDecisionKept(happened_at=work.now, record=early.record.id, reason=reason)
+        work.record_integration_event(case.subject, kept)
+    return case.subject
 
 
 async def record_notices_shown_in_cabinet(work: UnitOfWork, case: Case) -> None:

@@ -83,6 +83,10 @@ def list_notices(case: Case) -> list[Notice]:
     return notices
 
 
+def find_notice(case: Case, notice: UUID) -> Notice | None:
+    return next((one for one in list_notices(case) if one.id == notice), None)
+
+
 def _find_kind_by_event(event: CaseEvent, message: dict[str, Any]) -> NoticeKind | None:
     if message["event"] == BenefitRecalculated.name():
         return "reduction" if "complaint_note" in message["params"] else None

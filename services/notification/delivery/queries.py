@@ -5,6 +5,7 @@ from typing import Any
 
 from services.notification.cabinet.turns import list_applicant_turns
 from services.notification.delivery.channels import find_channel_outcomes
+from services.notification.delivery.early_decisions import find_early_decisions
 from services.notification.delivery.notices import Notice, does_notice_matter, list_notices
 from services.notification.delivery.papers import find_paper_url
 from services.notification.delivery.projections import fetch_undelivered_notices
@@ -27,11 +28,13 @@ async def describe_deliveries(
     notices = list_notices(case)
     is_task = {} if all(one.delivery for one in notices) else await fetch_undelivered_notices(node, case.subject)
     turns = {turn.notice: turn for turn in list_applicant_turns(case)} if notices else {}
+    early = find_early_decisions(case)
     responses = []
     for notice in notices:
         delivery, state = notice.delivery, _get_state(notice, is_task.get(notice.id))
         record = delivery.record if delivery else None
         turn = turns.get(notice.id) if delivery else None
+        kept = early[notice.id].kept if notice.id in early else None
         responses.append(
             NoticeDeliveryResponse(
                 id=notice.id,
@@ -48,6 +51,8 @@ async def describe_deliveries(
                 due=case.format_local_time(turn.due) if turn and turn.due else None,
                 recorded_by=await load_official_name(work, record.author) if record else None,
                 note=delivery.note if delivery else None,
+                is_decided_early=notice.id in early,
+                kept_because=kept.reason.text if kept else None,
                 sms_text=await compose_sms_text(work, case, notice.message) if node.is_demonstration else None,
             )
         )

@@ -36,6 +36,8 @@ class NoticeDeliveryResponse(TrackedNotice):
     due: AwareDatetime | None = Field(description="The applicant's deadline, while their reply is awaited")
     recorded_by: str | None = Field(description="The name of the official who recorded it")
     note: str | None
+    is_decided_early: bool = Field(description="A standing decision was made before the time had run from the delivery")
+    kept_because: str | None = Field(description="The head's reason to let that decision stand")
     sms_text: str | None = Field(description="Only in a demo, which sends no SMS")
 
 

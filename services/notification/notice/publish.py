@@ -29,4 +29,5 @@ def build_applicant_notified_event(sent: ApplicantNotice.Sent, case: Case) -> Ap
         channel=sent.channel,
         explains_complaint=sent.explains_complaint,
         awaits_hand_over=sent.awaits_hand_over,
+        states_next_step=True,
     )

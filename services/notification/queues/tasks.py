@@ -33,6 +33,7 @@ from services.notification.deadline.reminders import (
     was_deadline_reminder_sent,
 )
 from services.notification.deadline.rules import load_escalation_rules
+from services.notification.delivery.early_decisions import find_early_decisions
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.case import Case
 from shared.case.deadlines.limits import (
@@ -64,6 +65,7 @@ from shared.procedure.display_names import get_display_names, get_participant_ti
 from shared.procedure.kinds import (
     CODES_OF_DEADLINES_WITHOUT_STEP,
     DECIDE_REVOCATION_TASK_CODE,
+    REVIEW_EARLY_DECISION_TASK_CODE,
     STEP_KINDS,
 )
 from shared.texts.texts import load_display_names
@@ -90,6 +92,7 @@ def build_task_read_model_rows(subject: str, rows: list[EventRow], context: Proj
         *step_rows,
         *_iter_complaint_and_payment_task_rows(case, recorded),
         *_iter_revocation_task_rows(case, recorded),
+        *_iter_early_decision_task_rows(case, recorded),
     ]
     return [task | {"digest": _compute_task_digest(task)} for task in tasks]
 
@@ -300,27 +303,49 @@ def _iter_revocation_task_rows(case: Case, recorded: Mapping[UUID, datetime]) ->
     if isinstance(hearing, ReductionHearing):
         step = case.get_current_step("determine")
         role, office, title = step.role, case.get_step_office(step), texts["decide-reduction"]
+    shown = {
+        **dict.fromkeys(("title", "step_title"), title.model_dump()),
+        "why": [texts["payments-go-on"].model_dump()],
+        "revocation_schedule": describe_open_hearing(case, hearing),
+    }
+    came = _get_latest_event_recording_time(recorded, [announcement, *replies])
+    yield _build_undated_task_row(case, DECIDE_REVOCATION_TASK_CODE, role, office, came, shown)
+
+
+def _iter_early_decision_task_rows(case: Case, recorded: Mapping[UUID, datetime]) -> Iterator[dict[str, object]]:
+    if records := [early.record for early in find_early_decisions(case).values() if early.kept is None]:
+        texts = load_display_names("notices")
+        shown = {
+            **dict.fromkeys(("title", "step_title"), texts["review-early-decision"].model_dump()),
+            "why": [texts["decided-early"].model_dump()],
+        }
+        came = _get_latest_event_recording_time(recorded, records)
+        provider = case.registered.provider
+        yield _build_undated_task_row(case, REVIEW_EARLY_DECISION_TASK_CODE, Role.HEAD, provider, came, shown)
+
+
+def _build_undated_task_row(
+    case: Case, code: str, role: Role, office: str, came: datetime, shown: Mapping[str, object]
+) -> dict[str, object]:
     performer = {"role": role, "office": office}
-    yield {
+    return {
         **_build_task_columns_from_case(case),
         **performer,
-        "step": DECIDE_REVOCATION_TASK_CODE,
+        "step": code,
         "part": "",
         "holder": UNASSIGNED_ACCOUNT_ID,
         **dict.fromkeys(("first", "earliest"), FAR_FUTURE_DEADLINE),
         **dict.fromkeys(("escalated", "reminded", "at_sitting"), False),
-        "came": _get_latest_event_recording_time(recorded, [announcement, *replies]),
+        "came": came,
         "person": case.person,
         "shown": {
             **_build_case_summary_json(case),
             **performer,
-            **dict.fromkeys(("action", "step", "kind"), DECIDE_REVOCATION_TASK_CODE),
-            **dict.fromkeys(("title", "step_title"), title.model_dump()),
+            **dict.fromkeys(("action", "step", "kind"), code),
             **dict.fromkeys(("part", "paragraph", "since", "due", "case_deadline")),
             "role_name": get_participant_title(case.edition, role).text_by_language,
-            "why": [texts["payments-go-on"].model_dump()],
             "by_outcome": [],
-            "revocation_schedule": describe_open_hearing(case, hearing),
+            **shown,
         },
     }
 

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from services.notification.cabinet.turns import find_turn_of_notice
+from services.notification.delivery.notices import does_notice_matter, find_notice
 from services.notification.mail.notices import NEW_EMAIL_ADDRESS_DISTRUST_PERIOD
 from services.notification.sms.rules import KAZAKH_MOBILE_PATTERN
 from shared.case.case import Case
@@ -15,20 +15,6 @@ from shared.contracts.conversation import MessagePosted
 from shared.contracts.intake import RegistrationCorrected
 from shared.contracts.payment_details import PaymentDetailsChanged
 
-REQUEST_TEMPLATES = {
-    "refusal-intended",
-    "revocation-intended",
-    "reduction-intended",
-    "corrections-asked",
-    "papers-asked",
-    "document-asked-again",
-    "message-posted",
-    "contract-drawn",
-    "payment-held",
-    "payment-sent-back",
-    "grant-payment-returned",
-}
-"""The messages that ask the applicant to act."""
 IMPORT_QUIET_PERIOD = timedelta(days=1)
 """For how long after an import the automatic messages, such as the reminder of a benefit's end, count as part of it."""
 
@@ -44,13 +30,14 @@ def is_excluded_from_sms(case: Case, message: dict[str, Any]) -> bool:
 
 
 def is_still_current(case: Case, message: dict[str, Any]) -> bool:
-    """Return False if the recipient has died, the reported stop was undone, or the request is no longer awaited."""
+    """Return False if the recipient has died, the reported decision was undone, or the request is no longer awaited."""
     if find_stop_for_death(case):
         return False
     event = case.events.get(UUID(message["id"]))
     if event and isinstance(event.body, GrantStopped):
         return event is find_active_decision_to_stop_benefit(case)
-    return message["template"] not in REQUEST_TEMPLATES or find_turn_of_notice(case, UUID(message["id"])) is not None
+    notice = find_notice(case, UUID(message["id"]))
+    return notice is None or does_notice_matter(case, notice)
 
 
 def find_corrections_cutoff(case: Case, message: UUID) -> datetime | None:

@@ -39,7 +39,7 @@ def find_delivery(case: Case, notice: UUID, sent_at: datetime) -> Delivery | Non
     record = find_hand_over(case, notice)
     if record and record.way != "not-found":
         return record
-    denial = _find_latest_record(case, notice)
+    denial = find_latest_record(case, notice)
     found = (
         Delivery(way, max(at, sent_at))
         for event, way, at in _iter_deliveries(case, notice)
@@ -50,13 +50,13 @@ def find_delivery(case: Case, notice: UUID, sent_at: datetime) -> Delivery | Non
 
 def find_hand_over(case: Case, notice: UUID) -> Delivery | None:
     """Return an official's standing record of the notice."""
-    event = _find_latest_record(case, notice)
+    event = find_latest_record(case, notice)
     if event and isinstance(record := event.body, NoticeHandedOver) and record.way != "retracted":
         return Delivery(record.way, record.told_at, event, record.note.text if record.note else None)
     return None
 
 
-def _find_latest_record(case: Case, notice: UUID) -> CaseEvent | None:
+def find_latest_record(case: Case, notice: UUID) -> CaseEvent | None:
     records = (e for e in case.events.values() if type(e.body) is NoticeHandedOver and e.body.message == notice)
     return max(records, key=lambda event: event.version, default=None)
 

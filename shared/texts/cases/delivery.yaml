@@ -40,6 +40,16 @@ commands:
       en: Use this if the letter came later, or the e-mail or SMS went to somebody else. The time is counted by the new record.
     done: {kk: "Жеткізу туралы мәлімет түзетілді", ru: "Сведения о доставке исправлены", en: "The delivery is corrected"}
     fields: *correction
+  keep-early-decision:
+    section: delivery
+    title: {kk: "Шешімді күшінде қалдыру", ru: "Оставить решение в силе", en: "Let the decision stand"}
+    effect:
+      kk: Себебі іске жазылады. Өтініш беруші шешімге бұрынғыдай шағымдана алады.
+      ru: Причина будет записана в деле. Заявитель по-прежнему может обжаловать решение.
+      en: Your reason is recorded in the case. The applicant can still complain about the decision.
+    done: {kk: "Шешім күшінде қалды", ru: "Решение оставлено в силе", en: "The decision stands"}
+    fields:
+      reason: {title: {kk: "Шешім неліктен күшінде қалады", ru: "Почему решение остаётся в силе", en: "Why the decision stands"}}
 
 problems:
   notice-not-delivered-yet:

@@ -39,6 +39,12 @@ commands:
       ru: На документах будет ваша подпись, после этого их можно зарегистрировать.
       en: Your signature is added to the documents, and they can then be entered in the register.
     done: {kk: "Нәтижеге қол қойдыңыз", ru: "Вы подписали результат", en: "You have signed the result"}
+    fields: &entered-account
+      entered_account:
+        title:
+          kk: Өтініш берушінің қолмен енгізілген шоты, оны банк анықтамасымен салыстырыңыз
+          ru: Счёт заявителя внесён вручную, сверьте его со справкой банка
+          en: The applicant's account was typed in, so check it against the bank's letter
   register-result:
     title: {kk: "Шығыс құжаттарын тіркеу", ru: "Зарегистрировать исходящие документы", en: "Enter the documents in the register"}
     effect:
@@ -53,6 +59,7 @@ commands:
       ru: Будет записано, что заявитель получил документы. На этом услуга оказана.
       en: This records that the applicant has received the documents, and completes the service.
     done: {kk: "Нәтиженің берілгені жазылды", ru: "Выдача результата записана", en: "The result is issued"}
+    fields: *entered-account
   complete-contract:
     title: {kk: "Шартқа деректемелерді енгізу", ru: "Внести реквизиты в договор", en: "Enter the contract's requisites"}
     effect:
@@ -83,6 +90,12 @@ fields:
   sum: {title: {kk: "Берілетін сома, теңге", ru: "Сколько выделить, тенге", en: "Sum to grant, tenge"}, format: money}
 
 problems:
+  account-needs-second-official:
+    title: {kk: Өтініш берушінің шотын өзіңіз енгіздіңіз, ru: Счёт заявителя внесли вы сами, en: You entered the applicant's account yourself}
+    fix:
+      kk: Шотты басқа қызметкер тексеріп, осы қадамды өзі орындауы керек.
+      ru: Сверить счёт и выполнить этот шаг должен другой сотрудник.
+      en: Another official must check the account and take this step.
   contract-has-blanks:
     title: {kk: Шартта деректемелер толтырылмаған, ru: В договоре не заполнены реквизиты, en: The contract has blank requisites}
     detail: {kk: "Кімнің деректемелері жетіспейді: {parties}.", ru: "Чьих реквизитов не хватает: {parties}.", en: "Whose requisites are missing: {parties}."}

@@ -108,6 +108,7 @@ ActionEscalated: {kk: Мерзімнің өткені басшыға хабар�
 EscalationWithdrawn: {kk: Мерзім өтті деген хабар қайтарылды, ru: Сообщение о просрочке отозвано, en: The notice of a missed deadline was withdrawn}
 ActionDueSoon: {kk: Мерзім аяқталуға жақын екені ескертілді, ru: Напомнено о близком сроке, en: A deadline reminder was sent}
 NoticeShown: {kk: Хабарлама жеке кабинетте қолжетімді, ru: Уведомление доступно в личном кабинете, en: The notice can be read in the cabinet}
+EarlyDecisionKept: {kk: Мерзімінен бұрын қабылданған шешім күшінде қалдырылды, ru: Преждевременное решение оставлено в силе, en: An early decision was kept}
 NoticeHandedOver: {kk: Хабарламаны тапсыру туралы жазба, ru: Запись о вручении уведомления, en: The hand-over of a notice was recorded}
 SmsAccepted: {kk: SMS шлюзге берілді, ru: SMS передано шлюзу, en: The gateway accepted the SMS}
 SmsDelivered: {kk: SMS жеткізілді, ru: SMS доставлено, en: The SMS was delivered}

@@ -15,4 +15,9 @@ invitation-to-sign: {kk: Шартқа қол қоюға шақыру, ru: При
 account: {kk: Шотты сұрату, ru: Запрос счёта, en: Request for an account}
 benefit-end: {kk: Көмектің аяқталуы туралы ескерту, ru: Напоминание об окончании помощи, en: Reminder that the benefit ends}
 question: {kk: "Құжат: {document}. Хабар мәтіні: «{text}»", ru: "Документ: {document}. Текст сообщения: «{text}»", en: "Document: {document}. The message reads: “{text}”"}
+review-early-decision: {kk: Мерзімінен бұрын қабылданған шешімді қайта қарау, ru: Пересмотр преждевременного решения, en: Review of an early decision}
+decided-early:
+  kk: Тапсыру туралы жазба бойынша өтініш берушінің мерзімі өтті деп есептелген кезде ол әлі өтпеген.
+  ru: По записи о вручении срок заявителя ещё не истёк, когда его сочли истёкшим.
+  en: By the record of the delivery, the applicant's time had not run when it was taken to be over.
 stopped-since: {kk: "Тоқтатылған күні: {day}", ru: "Прекращено с {day}", en: "Stopped from {day}"}

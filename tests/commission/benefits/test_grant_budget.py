@@ -176,6 +176,13 @@ class TestRequisites:
         assert (contract.count(self.IBAN), "3 000 000" in contract, "5 000 000" in contract) == (2, True, False)
         assert extract.index("5 000 000") < extract.index("Выделенная сумма") < extract.index("3 000 000")
 
+        policy = intake.PolicySet(happened_at=RECEIVED_AT, provider=region.code, policy="four-eyes", on=True)
+        await office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, policy)
+        office.grants[FARIDA] += office.grants[HEAD]
+        own, others = [(await self.find_commands(office, who, application))["sign-result"] for who in (FARIDA, HEAD)]
+        assert (own["blocked"]["type"].endswith("account-needs-second-official"), others["blocked"]) == (True, None)
+        assert self.IBAN in str(others)
+
     async def test_only_the_policy_makes_the_route_refuse_a_contract_with_blanks(self, region: Region) -> None:
         office, application = region.office, await region.grant()
         signature = {"party": "provider", "digest": await office.get_contract_digest(application)}

@@ -6,7 +6,8 @@ from uuid import uuid4
 import pytest
 
 from services.notification.cabinet.messages import build_applicant_messages
-from services.notification.sms.selection import REQUEST_TEMPLATES, is_excluded_from_sms, is_still_current
+from services.notification.delivery.notices import KIND_BY_TEMPLATE
+from services.notification.sms.selection import is_excluded_from_sms, is_still_current
 from services.notification.sms.texts import fill_sms_text, has_sms_text
 from shared.contracts.commission import GrantStopped
 from shared.contracts.conversation import MessagePosted
@@ -47,7 +48,8 @@ def test_grant_reads_like_a_refusal() -> None:
 
 
 def test_every_request_has_a_text() -> None:
-    assert all(map(has_sms_text, REQUEST_TEMPLATES))
+    requests = [template for template, kind in KIND_BY_TEMPLATE.items() if kind != "debt"]
+    assert [template for template in (*requests, "message-posted") if not has_sms_text(template)] == []
 
 
 @pytest.mark.parametrize("with_expert", [True, False])

@@ -19,6 +19,8 @@ async def offer_result_document_commands(
     """Yield a command for each open step on the application's result documents: prepare, sign, register or issue."""
     result = await work.find_aggregate(ResultDocuments, result_stream_id(case.application))
     path_params, open_kinds = {"application": case.application}, {o.step.kind for o in case.progress.open_steps}
+    typed = result.entered_account if result and not result.signed_by else None
+    to_confirm = {"entered_account": typed.text} if typed else {}
     if "prepare-result" in open_kinds:
         yield await _build_prepare_documents_command(work, case, language, is_specimen=is_specimen)
     if result and "sign-result" in open_kinds:
@@ -32,6 +34,7 @@ async def offer_result_document_commands(
             {"papers": dict(result.digests)},
             step_kind="sign-result",
             documents_to_sign=documents,
+            summary_values=to_confirm,
         )
     if "register-result" in open_kinds:
         yield CandidateCommand(
@@ -40,7 +43,12 @@ async def offer_result_document_commands(
     if "issue" in open_kinds:
         choices = {"channel": await build_notice_channel_choices(work, case, language)}
         yield CandidateCommand(
-            "issue-result", handlers.issue_result_documents, path_params, choices=choices, step_kind="issue"
+            "issue-result",
+            handlers.issue_result_documents,
+            path_params,
+            choices=choices,
+            step_kind="issue",
+            summary_values=to_confirm,
         )
 
 

@@ -46,6 +46,12 @@ class ResultDocuments(Aggregate):
         at: datetime
         codes: dict[str, Personal] = Field(default_factory=dict)
 
+    class AccountEntered(Aggregate.Event):
+        """The official who prepared the documents typed the applicant's bank account into the contract."""
+
+        account: Personal
+        by: UUID
+
     class DocumentsSigned(Aggregate.Event):
         by: UUID
         at: datetime
@@ -73,6 +79,8 @@ class ResultDocuments(Aggregate):
     ) -> None:
         self.terms, self.reasons, self.digests, self.codes = terms, reasons, digests, codes
         self.application, self.prepared_at = terms.application, [at]
+        self.entered_account: Personal | None = None
+        self.account_entered_by: UUID | None = None
         self.signed_by: UUID | None = None
         self.signed_at: datetime | None = None
         self.numbers: dict[str, str] = {}
@@ -115,8 +123,13 @@ class ResultDocuments(Aggregate):
     ) -> None:
         self.terms, self.reasons, self.digests, self.codes = terms, reasons, digests, codes
         self.prepared_at.append(at)
+        self.entered_account = self.account_entered_by = None
         self.signed_by = self.signed_at = None
         self.numbers, self.channel = {}, None
+
+    @event(AccountEntered)
+    def enter_account(self, account: Personal, by: UUID) -> None:
+        self.entered_account, self.account_entered_by = account, by
 
     @event(DocumentsSigned)
     def _record_documents_signed(self, by: UUID, at: datetime) -> None:
@@ -139,6 +152,7 @@ def result_stream_id(application: UUID) -> str:
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "result.prepared": ResultDocuments.DocumentsPrepared,
     "result.prepared-anew": ResultDocuments.DocumentsPreparedAgain,
+    "result.account-entered": ResultDocuments.AccountEntered,
     "result.signed": ResultDocuments.DocumentsSigned,
     "result.registered": ResultDocuments.DocumentsRegistered,
     "result.issued": ResultDocuments.DocumentsIssued,

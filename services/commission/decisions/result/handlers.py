@@ -4,6 +4,7 @@ from datetime import datetime
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.contract.account import find_account_in_requisites
 from services.commission.contract.requisites import (
     merge_party_details,
     require_complete_party_details,
@@ -24,6 +25,7 @@ from services.commission.decisions.result.commands import (
 )
 from services.commission.decisions.result.domain import ResultDocuments, result_stream_id
 from services.commission.decisions.result.numbers import allocate_document_number
+from services.commission.decisions.result.refusals import AccountNeedsSecondOfficial
 from services.commission.decisions.result.signed_texts import (
     ResultDocumentData,
     build_result_texts_to_sign,
@@ -32,6 +34,7 @@ from services.commission.decisions.result.signed_texts import (
 from shared.case.case import Case
 from shared.case.disputes.hearing_guard import require_no_open_hearing_on_decision
 from shared.case.loading import load_case
+from shared.case.policies import Policy, load_policies
 from shared.case.successors import get_contract_sum
 from shared.contracts.commission import ApplicationDecided, ProtocolDrawn
 from shared.contracts.personal import Personal
@@ -78,6 +81,8 @@ async def prepare_result_documents(
     else:
         acting.require_current_version(result)
         result.prepare_documents_again(terms, reasons, text_digests, at, codes)
+    if (typed := find_account_in_requisites(case, entered)) and typed.iban:
+        result.enter_account(typed.iban, acting.account)
     if not case.get_steps_of_kind("sign-result"):
         await issuer.verify_and_record_signature(
             work, case, command.signature, *build_result_texts_to_sign(terms, None).values()
@@ -97,6 +102,7 @@ async def sign_result_documents(
     at, case = await _begin_result_document_step(work, acting, application, "sign-result", command)
     result = await load_result_documents(work, application)
     acting.require_current_version(result)
+    await _require_second_official(work, case, result, acting.account)
     result.sign_documents(acting.account, command.papers, at)
     await issuer.verify_and_record_signature(
         work, case, command.signature, *build_result_texts_to_sign(result.terms, result.reasons.text).values()
@@ -128,11 +134,20 @@ async def register_result_documents(
 async def issue_result_documents(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: IssueResultDocuments
 ) -> str:
-    at, _ = await _begin_result_document_step(work, acting, application, "issue", command)
+    at, case = await _begin_result_document_step(work, acting, application, "issue", command)
     result = await load_result_documents(work, application)
     acting.require_current_version(result)
+    if result.signed_by is None:
+        await _require_second_official(work, case, result, acting.account)
     result.issue_documents(command.channel, at)
     return _save_result_documents(work, result)
+
+
+async def _require_second_official(work: UnitOfWork, case: Case, result: ResultDocuments, official: UUID) -> None:
+    """Somebody may pay from the paper. So under `four-eyes`, whoever signs or else issues it confirms a typed account."""
+    is_own_entry = result.account_entered_by == official
+    if is_own_entry and (await load_policies(work)).is_on(Policy.FOUR_EYES, case.registered.provider):
+        raise AccountNeedsSecondOfficial
 
 
 async def _begin_result_document_step(

@@ -9,3 +9,9 @@ class ResultDocumentsNotReady(NotFound, code="no-result-yet"):
 
 class ResultDocumentsChanged(Refused, code="papers-changed"):
     """The result documents cannot be signed, because the digests in the request do not match the current documents."""
+
+
+class AccountNeedsSecondOfficial(Refused):
+    """Under `four-eyes`, the official who typed the applicant's account into the result cannot also release it."""
+
+    is_temporary = True

@@ -14,6 +14,11 @@ hand-over-saved: {kk: "Сақталған жазбалар: {0}", ru: "Сохр�
 hand-over-not-saved: {kk: "Мына жолдар сақталмады", ru: "Эти строки не сохранены", en: "These rows were not saved"}
 hand-over-incomplete: {kk: "Хабарламаның қалай және қай күні тапсырылғанын көрсетіңіз", ru: "Укажите, как и в какой день вручено уведомление", en: "Say how and on which day the notice was delivered"}
 delivery-record: {kk: "Хабарламаларды жеткізу", ru: "Доставка уведомлений", en: "Delivery of notices"}
+delivery-early-how:
+  kk: "Басшы шешімнің күшін жояды (қажет болса, өтініш берушінің шағымы бойынша) немесе оның неге күшінде қалатынын жазады."
+  ru: "Руководитель отменяет решение (если нужно, по жалобе заявителя) либо записывает, почему оно остаётся в силе."
+  en: "The head cancels the decision, on the applicant's complaint if need be, or records why it stands."
+delivery-early-kept: {kk: "Мерзімінен бұрын қабылданған шешім күшінде қалдырылды", ru: "Преждевременное решение оставлено в силе", en: "The early decision stands"}
 delivery-missing: {kk: "{0}: өтініш берушіге жеткен жоқ.", ru: "{0}: заявителю не вручено.", en: "{0}: it has not reached the applicant."}
 delivery-state-sending: {kk: "Жіберілуде", ru: "Отправляется", en: "Being sent"}
 delivery-state-to-hand-over: {kk: "Тапсырылмаған", ru: "Не вручено", en: "Not delivered"}
