@@ -3290,6 +3290,21 @@ class BenefitRules(TypedDict):
 
 
 @final
+class Obligation(TypedDict):
+    paragraph: str | None
+    assumed: bool
+    code: str
+    title: TrilingualName
+    when: str | None
+    until: str
+    every: Literal["month", "quarter", "year"] | None
+    breach: str | None
+    repay: str | None
+    repay_within: dict[str, int] | None
+    stop: str | None
+
+
+@final
 class RequestedSumCeiling(TypedDict):
     paragraph: str | None
     assumed: bool
@@ -3519,6 +3534,7 @@ class ProcedureProcedureProcedure(TypedDict):
     body: DecisionMakingBody | None
     means: HouseholdIncomeTest | None
     gives: BenefitRules | None
+    obligations: list[Obligation]
     asks: RequestedSumCeiling | None
     fee: ServiceFee | None
     people: RuleWithLegalSource | None

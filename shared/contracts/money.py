@@ -23,6 +23,7 @@ class Standing(Contract):
     overpayment that are no longer owed. A month in `due` may include a refund of what was repaid in excess.
     `overpaid` leaves that excess out. Where it is null, the overpayment is the sum of its parts.
 
+    `given_back` is the part of `repaid` that was returned voluntarily, if any.
     `is_revoked` is true while one of the stops carries out the head's revocation of the grant.
 
     `kept` lists the months that are stopped or no longer granted, but whose money was not all given back. Earlier
@@ -40,6 +41,7 @@ class Standing(Contract):
     withheld: str = "0.00"
     written_off: str = "0.00"
     overpaid: str | None = None
+    given_back: str | None = Field(default=None, exclude_if=lambda value: value is None)
 
 
 class BenefitEvent(CaseFact, SensitiveModel):

@@ -34,7 +34,18 @@ ContractTask = Literal["conflict", "withheld", "due", "owed"]
 - `owed`: the payee must repay money.
 """
 ContractBalanceCause = Literal[
-    "ordered", "paid", "returned", "repaid", "reversed", "account", "revoked", "restored", "taken-over", "written-off"
+    "ordered",
+    "paid",
+    "returned",
+    "repaid",
+    "reversed",
+    "account",
+    "revoked",
+    "restored",
+    "taken-over",
+    "written-off",
+    "demanded",
+    "lifted",
 ]
 
 
@@ -109,6 +120,7 @@ class ContractBalanceChanged(CaseFact, SensitiveModel):
     - `movement`: the repayment, or the cancelled repayment or return, that this change records.
     - `order`: the path of the latest payment order.
     - `written_off`: what was overpaid, but is no longer claimed. Earlier releases left it empty.
+    - `given_back`: the part of `repaid` that was returned voluntarily. Earlier releases left it empty.
     - `committed`: what the contract takes from the budgets.
     - `withheld_orders`: the numbers of the orders without an outcome that must not be paid.
     - `outcome`, `on`, `reference` and `reason` describe the paid order or, if none is paid, the latest one.
@@ -123,6 +135,7 @@ class ContractBalanceChanged(CaseFact, SensitiveModel):
     due: SensitiveText
     owed: SensitiveText
     written_off: SensitiveText = ""
+    given_back: SensitiveText = ""
     committed: SensitiveText
     is_revoked: bool
     task: ContractTask | None

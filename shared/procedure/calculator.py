@@ -20,6 +20,7 @@ from shared.procedure.figures import (
     get_reference_amount,
 )
 from shared.procedure.form import ApplicationFormDefinition
+from shared.procedure.obligations import GrantFacts
 from shared.rules.evaluation import CalculationFailed, Evaluator, Outcome, Period, Unknown, merge_unknowns
 from shared.rules.expression import Expression, Value
 from shared.rules.numbers import round_half_up
@@ -44,7 +45,9 @@ class Calculator:
         received: date,
         decided: date | None = None,
         entered: OperatorEnteredReferenceAmounts | None = None,
+        grant: GrantFacts | None = None,
     ) -> None:
+        self.grant = grant or GrantFacts()
         self.procedure, self.answers, self.entered = edition.procedure, answers, entered
         self.received, self.decided = received, decided or received
         self.period = Period(received.replace(day=1), self.decided)
@@ -53,6 +56,9 @@ class Calculator:
         self.is_month_wanted: Callable[[date], bool] = lambda _: True
         self._provisional_after = date.max
         values = _read_stored_answers(self.procedure.form, answers)
+        for name, fact in self.grant._asdict().items():
+            if fact is not None and name not in self.procedure.form.fields_by_code:
+                values[name] = fact
         self.evaluator = Evaluator(
             self.procedure.rule_set, values, received, edition.provider_calendar, self._get_figure
         )

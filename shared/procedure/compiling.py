@@ -31,11 +31,19 @@ _KIND_BY_FIELD_TYPE: dict[str, Kind] = {
     "text": "text",
     "iin": "text",
 }
+_KIND_BY_GRANT_NAME: dict[str, Kind] = {"granted": "number", "signed": "date", "paid": "date"}
 
 
-def compile_rule_set(form: ApplicationFormDefinition, rules: Iterable[CalculationRule]) -> RuleSet:
-    questions = (_compile_field(placed.field, placed.rows) for placed in form.fields_with_key_paths)
-    return RuleSet({question.code: question for question in questions}, {r.code: _compile_rule(r) for r in rules})
+def compile_rule_set(
+    form: ApplicationFormDefinition, rules: Iterable[CalculationRule], *, has_obligations: bool
+) -> RuleSet:
+    """The names of `GrantFacts` are not reserved, so a field or a rule with such a code keeps its meaning."""
+    questions = {code: _compile_field(placed.field, placed.rows) for code, placed in form.fields_by_code.items()}
+    formulas = {rule.code: _compile_rule(rule) for rule in rules}
+    for name, kind in _KIND_BY_GRANT_NAME.items():
+        if has_obligations and name not in formulas:
+            questions.setdefault(name, Question(name, ValueType(kind)))
+    return RuleSet(questions, formulas)
 
 
 def _compile_field(field: FormColumn, rows: str | None) -> Question:

@@ -12,6 +12,7 @@ from shared.procedure.compiling import get_figure_code
 from shared.procedure.figures import get_reference_amount_title, translate_reference_amount_source
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 from shared.procedure.format import Procedure
+from shared.procedure.obligations import GrantFacts
 from shared.texts.languages import Language
 from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.texts import format_month_run, load_display_names, split_into_month_runs
@@ -63,9 +64,9 @@ class _Renderer:
         return load_display_names("calculation")[code].render(self.language, params)
 
     def get_title(self, name: str) -> str:
-        if name in ("received", "month"):
-            return self.say(f"name-{name}")
         named = self.fields.get(name) or self.rules.get(name)
+        if not named and name in ("received", "month", *GrantFacts._fields):
+            return self.say(f"name-{name}")
         return str(getattr(named.title if named else get_reference_amount_title(get_figure_code(name)), self.language))
 
     def render_figures(self, figures: Sequence[FigureUsed]) -> Iterator[ExplainedLine]:

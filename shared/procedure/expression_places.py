@@ -12,6 +12,9 @@ from shared.rules.parsing import parse_expression
 from shared.rules.rule_set import Formula
 from shared.texts.strict_yaml import YamlKeyPath
 
+AFTER_GRANT = "after the grant"
+"""Stands for the step of an expression that is needed after all steps, but before the recipient reports."""
+
 
 class ExpressionPlace(NamedTuple):
     """An expression outside `rules`. `step` is None if it is needed when the application is filed."""
@@ -40,6 +43,16 @@ def iter_expression_places(procedure: Procedure) -> Iterator[ExpressionPlace]:
         if stated and stated.amount is not None:
             yield ExpressionPlace((key, "amount"), stated.amount, "number")
     yield from _iter_places_of_decision(procedure)
+    yield from _iter_places_of_obligations(procedure)
+
+
+def _iter_places_of_obligations(procedure: Procedure) -> Iterator[ExpressionPlace]:
+    kind_by_key: dict[str, Kind] = {"when": "yes-no", "until": "date", "breach": "yes-no", "repay": "number"}
+    for i, obligation in enumerate(procedure.obligations):
+        for key, kind in kind_by_key.items():
+            if (text := getattr(obligation, key)) is not None:
+                step = obligation.code if key in ("breach", "repay") else AFTER_GRANT
+                yield ExpressionPlace(("obligations", i, key), text, kind, step)
 
 
 def _iter_places_of_decision(procedure: Procedure) -> Iterator[ExpressionPlace]:

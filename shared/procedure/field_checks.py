@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from shared.procedure.answer_values import InvalidAnswer, parse_answer
 from shared.procedure.checks import RegulationFault, find_duplicate_codes
 from shared.procedure.compiling import get_figure_name
+from shared.procedure.expression_places import AFTER_GRANT
 from shared.procedure.figures import load_reference_amounts
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE, FormColumn
 from shared.procedure.format import Procedure
@@ -59,10 +60,11 @@ def _check_default(loc: YamlKeyPath, field: FormColumn) -> Iterator[RegulationFa
 
 def _check_steps_of_fields(procedure: Procedure) -> Iterator[RegulationFault]:
     known = [code for code, (_, step) in procedure.steps.items() if step.kind in STEP_KINDS_WITH_ANSWERS]
+    known += procedure.obligations_by_code
     step_by_code = {code: placed.step for code, placed in procedure.form.fields_by_code.items()}
     for loc, field, rows, step in procedure.form.fields_with_key_paths:
         if field.entered_in and field.entered_in not in known:
-            message = "{step} is not a step of kind check or report; available: {known}"
+            message = "{step} is not a step of kind check or report, or an obligation; available: {known}"
             yield RegulationFault((*loc, "entered_in"), translate_message(message, step=field.entered_in, known=known))
         elif rows and step in known and not is_entered_by(procedure, step_by_code[rows], step):
             message = "{name} is entered in the step {step}, which is too late for {needed_by}"
@@ -72,4 +74,6 @@ def _check_steps_of_fields(procedure: Procedure) -> Iterator[RegulationFault]:
 
 def is_entered_by(procedure: Procedure, entered_in: str | None, step: str | None) -> bool:
     """Return whether an answer of the step `entered_in` is known in `step`. None stands for the filing."""
+    if step == AFTER_GRANT or step in procedure.obligations_by_code:
+        return entered_in == step or entered_in not in procedure.obligations_by_code
     return entered_in in (None, step) or (step is not None and entered_in in procedure.preceding_steps[step])

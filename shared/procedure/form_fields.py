@@ -53,7 +53,8 @@ class FormColumn(RegulationModel):
     - `past`: a date cannot lie after the day on which it is answered.
     - `default`: the value of an unanswered field. Any other field must be answered, unless it has `required: false`.
     - `when`: the field is asked only if this condition holds.
-    - `entered_in`: the `check` or `report` step in which an official answers. Without it, the applicant does.
+    - `entered_in`: the `check` or `report` step in which an official answers, or the obligation in whose report the
+      field stands. Without it, the field is part of the application.
     - `paragraph`: by default, the form's.
     """
 

@@ -10,6 +10,7 @@ from shared.procedure.expression_places import iter_expression_places
 from shared.procedure.field_checks import check_form_fields, is_entered_by
 from shared.procedure.figures import load_reference_amounts
 from shared.procedure.format import Procedure
+from shared.procedure.obligation_checks import check_inputs_of_obligations, check_obligations
 from shared.rules.expression import ExpressionFault, iter_names
 from shared.rules.parsing import parse_expression
 from shared.rules.rule_set import Formula, ValueType
@@ -23,10 +24,15 @@ STEP_KINDS_THAT_EVERY_CASE_NEEDS = ("register", *DECISION_STEP_KINDS)
 def check_fields_and_rules(procedure: Procedure) -> list[RegulationFault]:
     """Check a procedure whose steps are consistent."""
     return (
-        [*check_form_fields(procedure), *_check_syntax(procedure), *_check_conditional_steps(procedure)]
+        [
+            *check_form_fields(procedure),
+            *check_obligations(procedure),
+            *_check_syntax(procedure),
+            *_check_conditional_steps(procedure),
+        ]
         or [*_check_references_to_rows(procedure), *_check_cycles(procedure)]
         or _check_types(procedure)
-        or list(_check_answers_come_in_time(procedure))
+        or [*_check_answers_come_in_time(procedure), *check_inputs_of_obligations(procedure)]
     )
 
 

@@ -159,9 +159,15 @@ nobody computes the income; add a step of kind compute-income: {kk: "табыс�
 "a list of people has no answers to calculate from: leave out amount, indexed and when": {kk: "адамдар тізімінде есепке қажет жауаптар жоқ: amount, indexed және when алып тастаңыз", ru: "в списке людей нет ответов для расчёта: уберите amount, indexed и when"}
 "{name} is already the name of a field, a rule or a figure; give each its own code": {kk: "{name} атты өріс, ереже не көрсеткіш бар; әрқайсына өз кодын беріңіз", ru: "{name} – уже имя поля, правила или показателя; дайте каждому свой код"}
 "{written} is not a possible answer to {name}": {kk: "{written} мәні {name} өрісіне жауап бола алмайды", ru: "{written} не может быть ответом на {name}"}
-"{step} is not a step of kind check or report; available: {known}": {kk: "{step} – check не report түріндегі қадам емес; бары: {known}", ru: "{step} – не шаг вида check или report; есть: {known}"}
+"{step} is not a step of kind check or report, or an obligation; available: {known}": {kk: "{step} – check не report түріндегі қадам да, міндеттеме де емес; бары: {known}", ru: "{step} – не шаг вида check или report и не обязательство; есть: {known}"}
 "{name} is entered in the step {step}, which is too late for {needed_by}": {kk: "{name} өрісі {step} қадамында толтырылады, ал мынаған ол ертерек керек: {needed_by}", ru: "{name} вносят на шаге {step}, а это слишком поздно для {needed_by}"}
 "no case goes without {step}; leave out when": {kk: "{step} қадамынсыз іс болмайды; when алып тастаңыз", ru: "без шага {step} не обходится ни одно дело; уберите when"}
+"only a contract or an applicant's own benefit can have obligations": {kk: "міндеттеме тек шартта немесе өтініш берушінің өз көмегінде болады", ru: "обязательства бывают только у договора или у помощи самому заявителю"}
+"{name} is already the code of a step; give the obligation its own": {kk: "{name} – қадамның коды; міндеттемеге бөлек код беріңіз", ru: "{name} – уже код шага; дайте обязательству свой"}
+"{name} is not a ground in gives.stops without for_good; available: {known}": {kk: "{name} – gives.stops ішіндегі for_good белгісі жоқ негіз емес; бары: {known}", ru: "{name} – не основание из gives.stops без for_good; есть: {known}"}
+"{name} is known only after the grant, so only an obligation can read it": {kk: "{name} тағайындаудан кейін ғана белгілі болады, сондықтан оны тек міндеттеме оқи алады", ru: "{name} известно лишь после назначения, поэтому доступно только обязательству"}
+"the date of an obligation cannot depend on the figure {name}": {kk: "міндеттеменің күні {name} көрсеткішіне тәуелді бола алмайды", ru: "дата обязательства не может зависеть от показателя {name}"}
+"this day cannot come before the decision": {kk: "бұл күн шешімнен ерте бола алмайды", ru: "этот день не может быть раньше решения"}
 "there are no rows {rows}; available: {known}": {kk: "{rows} атты жолдар жоқ; бары: {known}", ru: "строк {rows} нет; есть: {known}"}
 "{column} is not a column of the type text or iin; available: {known}": {kk: "{column} – text не iin түріндегі баған емес; бары: {known}", ru: "{column} – не столбец типа text или iin; есть: {known}"}
 "this is a cycle, in which each needs the next: {cycle}": {kk: "бұл тұйық шеңбер, әрқайсына келесісі керек: {cycle}", ru: "это замкнутый круг, где каждому нужен следующий: {cycle}"}

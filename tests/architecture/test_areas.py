@@ -7,7 +7,7 @@ from tests.architecture.sources import ROOT, is_within_packages, list_sources
 AREAS_BY_FOLDER = {
     "services/intake": ("identity", "regulations", "cases", "disputes", "offices", "agencies"),
     "services/commission": ("body", "benefits", "contract", "sitting", "payments", "decisions", "waiting"),
-    "shared/case": ("people", "deadlines", "delivery", "money", "disputes"),
+    "shared/case": ("people", "deadlines", "delivery", "money", "disputes", "obligations"),
 }
 pytestmark = pytest.mark.parametrize(("folder", "areas"), AREAS_BY_FOLDER.items(), ids=list(AREAS_BY_FOLDER))
 

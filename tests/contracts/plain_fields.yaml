@@ -142,7 +142,7 @@ A code from the procedure that says what was done and when, or names a document 
   EscalationWithdrawn.outcome ExpertExamination.ExaminationOpened.step OfficialReport.ReportCreated.step
   RecipientListMembership.procedure RegistrationCorrected.field ReportCorrected.report Representative.power_of_attorney
   ResultDocumentData.papers ResultDocuments.DocumentsPrepared.codes ResultDocuments.DocumentsPreparedAgain.codes
-  BenefitRecalculated.codes
+  BenefitRecalculated.codes RepaymentDemanded.codes
   GrantRevoked.codes ResultIssued.codes StepDone.action StepDone.outcome StepDone.paragraph StepDone.step
   StoredApplicationRegistration.moments StoredApplicationRegistration.procedure StoredFiledDocument.code
   StoredRepresentative.power_of_attorney Conversation.MessageAdded.document MessagePosted.document
@@ -163,6 +163,7 @@ An evaluated state body, and the part and edition of its sheet: >
 
 The digests of the files attached in a hearing: >
   ApplicantObjected.scans HearingWaived.scans
+  ObligationReported.scans
 
 The id of a case or another subject: >
   FeedRetries.FirstRetryRequested.subject

@@ -13,6 +13,7 @@ from services.intake.regulations.lint.phrases import describe_time_limit, descri
 from shared.calendar.term import Term
 from shared.procedure import act, benefits, body, calls, format, portal, rules, scores, text_details
 from shared.procedure.basics import StepPrecondition, TimeLimitStartPoint, TrilingualName
+from shared.procedure.obligations import Obligation
 from shared.procedure.time_limit_changes import DeadlineExtensionRule, DocumentCorrectionRule
 
 MODELS_COMPARED_AS_ONE_VALUE = (Term, TimeLimitStartPoint, StepPrecondition, portal.PortalStepTransition)
@@ -37,6 +38,7 @@ LABEL_BY_FIELD = {
     "at_most": "threshold",
     "automatic": "automatic",
     "body": "deciding body",
+    "breach": "condition of a breach",
     "budget": "budget",
     "calendar": "calendar of working days",
     "calls": "calls for applications",
@@ -94,6 +96,7 @@ LABEL_BY_FIELD = {
     "number": "number",
     "number_prefix": "prefix of case numbers",
     "of": "reference amount",
+    "obligations": "obligation",
     "office": "office",
     "offices": "office",
     "once_a_year": "limit to once a year",
@@ -129,6 +132,8 @@ LABEL_BY_FIELD = {
     "refuses": "channels that refuse automatically if unpaid",
     "registered": "state registration",
     "renew": "renewal period",
+    "repay": "formula of the sum to return",
+    "repay_within": "time limit for returning the money",
     "repealed_by": "repealing act",
     "required": "required",
     "result": "result",
@@ -149,6 +154,7 @@ LABEL_BY_FIELD = {
     "starts": "next actions",
     "starts_on": "first day",
     "steps": "step",
+    "stop": "ground for stopping payments after a breach",
     "stops": "ground for stopping payments",
     "suspension": "suspension",
     "template": "template for any district",
@@ -193,6 +199,8 @@ LABEL_BY_MODEL_AND_FIELD: dict[tuple[type[BaseModel], str], str] = {
     (format.ApplicationWithdrawalRule, "until"): "steps that end the right to withdraw",
     (format.Procedure, "rules"): "rule",
     (format.ProcedureStep, "documents"): "documents",
+    (Obligation, "every"): "interval of reviews",
+    (Obligation, "until"): "formula of the last day",
     (rules.CalculationRule, "value"): "formula",
     (rules.RuleCase, "value"): "formula",
     (scores.WinnersRule, "within"): "source of the money",
@@ -201,7 +209,7 @@ LABEL_BY_MODEL_AND_FIELD: dict[tuple[type[BaseModel], str], str] = {
 
 AFFECTED_PARTY_BY_CHANGED_FIELD = {
     **dict.fromkeys(("channels", "applicants", "form", "documents", "refusal_grounds", "calls", "portal"), "applicant"),
-    **dict.fromkeys(("rules", "fee", "total", "result", "given", "ends", "withdrawal"), "applicant"),
+    **dict.fromkeys(("rules", "fee", "total", "result", "given", "ends", "withdrawal", "obligations"), "applicant"),
     "body": "commission",
     "expertise": "institute-expert",
 }

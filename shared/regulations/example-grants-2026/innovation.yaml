@@ -45,6 +45,20 @@ form:
         - {code: item, type: text, title: {kk: "Шығын бабы", ru: "Статья расходов", en: "Item"}}
         - {code: from_grant, type: tenge, title: {kk: "Грант есебінен", ru: "За счёт гранта", en: "From the grant"}}
         - {code: own_funds, type: tenge, title: {kk: "Өз қаражаты есебінен", ru: "За счёт своих средств", en: "From own funds"}}
+    - code: spent
+      type: tenge
+      entered_in: report-on-use
+      title: {kk: "Гранттан смета бойынша жұмсалғаны", ru: "Потрачено из гранта по смете", en: "Spent from the grant as the budget says"}
+    - code: own_spent
+      type: tenge
+      entered_in: report-on-use
+      title: {kk: "Жұмсалған өз қаражаты", ru: "Вложено своих средств", en: "Own funds spent"}
+    - code: jobs_created
+      type: integer
+      min: 0
+      max: 100000
+      entered_in: report-on-use
+      title: {kk: "Ашылған жұмыс орындары", ru: "Создано рабочих мест", en: "Jobs created"}
 
 rules:
   - code: ceiling
@@ -55,6 +69,10 @@ rules:
     value: "20"
     assumed: true
     title: {kk: "Қоса қаржыландырудың ең аз үлесі, сметадан %", ru: "Наименьшая доля софинансирования, % сметы", en: "The least co-financing, in % of the budget"}
+  - code: report_months
+    value: "1"
+    assumed: true
+    title: {kk: "Есеп беру мерзімі, жоба аяқталғаннан кейін аймен", ru: "Срок отчёта, месяцев после окончания проекта", en: "The time for the report, in months after the project's end"}
   - code: grant_total
     value: "sum(budget.from_grant)"
     assumed: true
@@ -68,6 +86,14 @@ rules:
     assumed: true
     title: {kk: "Жобаның құны", ru: "Стоимость проекта", en: "The project's cost"}
 asks: {amount: "min(ceiling, grant_total)", assumed: true}
+obligations:
+  - code: report-on-use
+    assumed: true
+    title: {kk: "Гранттың пайдаланылуы туралы есеп", ru: "Отчёт об использовании гранта", en: "Report on the use of the grant"}
+    until: "add_months(paid, project_months + report_months)"
+    breach: "spent < granted"
+    repay: "granted - spent"
+    repay_within: {working_days: 20}
 calls:
   assumed: true
   announced:

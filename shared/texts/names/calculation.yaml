@@ -19,6 +19,13 @@ rows: {kk: "{numbers}-жолдар", ru: "строки {numbers}", en: "rows {nu
 person: {kk: "{numbers}-адам", ru: "член семьи {numbers}", en: "person {numbers}"}
 persons: {kk: "{numbers}-адамдар", ru: "члены семьи {numbers}", en: "persons {numbers}"}
 name-received: {kk: Өтініш берілген күн, ru: День подачи заявления, en: Day of the application}
+name-granted: {kk: тағайындалған сома, ru: назначенная сумма, en: the granted sum}
+name-signed: {kk: шарт немесе шешім күні, ru: день договора или решения, en: the day of the contract or decision}
+name-paid: {kk: алғашқы төлем күні, ru: день первой выплаты, en: the day of the first payment}
+obligation: {kk: "Міндеттеме: {title}", ru: "Обязательство: {title}", en: "Obligation: {title}"}
+obligation-until: {kk: Соңғы күні, ru: Последний день, en: Last day}
+obligation-breached: {kk: Бұзылды, ru: Нарушено, en: Breached}
+obligation-repay: {kk: Қайтарылады, ru: К возврату, en: To return}
 name-month: {kk: Айдың бірінші күні, ru: Первый день месяца, en: First day of the month}
 
 # Values and functions, by their names in expressions.

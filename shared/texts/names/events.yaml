@@ -54,6 +54,14 @@ DebtDisputeChanged: {kk: "Басқа істегі шағымға байланы�
 RevocationNoticeDelivered: {kk: "Күшін жою туралы хабарламаның табыс етілген күні жазылды", ru: "Записан день вручения уведомления об отмене", en: "The delivery of the notice of revocation was recorded"}
 RevocationDropped: {kk: "Берілгені күшінде қалдырылды", ru: "Назначенное оставлено в силе", en: "The grant was left in force"}
 GrantRevoked: {kk: "Берілгеннің күші жойылды", ru: "Назначенное отменено", en: "The grant was cancelled"}
+DemandIntended: {kk: "Талап қою ниеті хабарланды", ru: "Объявлено о намерении предъявить требование", en: "A demand was announced"}
+RepaymentDemanded: {kk: "Алушыға талап қойылды", ru: "Получателю предъявлено требование", en: "A demand was made of the recipient"}
+DemandWithdrawn: {kk: "Талап кері қайтарып алынды", ru: "Требование отозвано", en: "The demand was withdrawn"}
+DemandApplied: {kk: "Талап бойынша есеп айырысу жаңартылды", ru: "Расчёты по требованию обновлены", en: "The balance was updated for a demand"}
+ObligationReminded: {kk: "Алушыға есеп туралы ескертілді", ru: "Получателю напомнили об отчёте", en: "The recipient was reminded of a report"}
+ObligationReported: {kk: "Міндеттеме бойынша есеп тапсырылды", ru: "Сдан отчёт по обязательству", en: "A report on an obligation was handed in"}
+ObligationReviewed: {kk: "Міндеттеменің орындалуы қаралды", ru: "Рассмотрено исполнение обязательства", en: "An obligation was reviewed"}
+ObligationExtended: {kk: "Есеп мерзімі ұзартылды", ru: "Срок отчёта продлён", en: "The time for a report was extended"}
 ImportChanged: {kk: "Істерді көшірудің күйі өзгерді", ru: "Изменилось состояние переноса дел", en: "An import of old work changed"}
 SpendingTakenOver: {kk: "Бұрынғы шығыс көшірілді", ru: "Перенесён прежний расход", en: "Money spent earlier was taken over"}
 BenefitTakenOver: {kk: "Бұрын тағайындалған көмек көшірілді", ru: "Перенесена ранее назначенная помощь", en: "A benefit granted earlier was taken over"}

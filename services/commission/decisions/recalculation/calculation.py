@@ -106,7 +106,7 @@ def split_into_periods(case: Case, months: Iterable[date]) -> list[list[date]]:
 
 
 def list_all_answering_steps(procedure: Procedure) -> set[str | None]:
-    return {placed.step for placed in procedure.form.fields_by_code.values()}
+    return {placed.step for placed in procedure.form.fields_by_code.values()} - procedure.obligations_by_code.keys()
 
 
 def _accept_answers(

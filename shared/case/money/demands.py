@@ -1,0 +1,96 @@
+"""The head's demands in a case, and what the recipient has returned without one."""
+
+from dataclasses import dataclass
+from decimal import Decimal
+from uuid import UUID
+
+from shared.case.case import Case
+from shared.case.events import CaseEvent
+from shared.contracts.complaints import ComplaintDecided, ComplaintRegistered
+from shared.contracts.demands import DemandApplied, DemandIntended, DemandWithdrawn, RepaymentDemanded
+from shared.contracts.money import BenefitEvent
+from shared.contracts.payment_orders import ContractBalanceChanged
+from shared.texts.languages import Language
+from shared.texts.texts import load_display_names
+
+DEMAND_DOCUMENT_KIND = "demand"
+
+
+@dataclass(frozen=True, slots=True)
+class Demand:
+    """`applied` is commission's latest word on it. `cancellation` is its withdrawal, or a satisfied complaint."""
+
+    event: CaseEvent
+    decision: RepaymentDemanded
+    intent: DemandIntended
+    applied: DemandApplied | None
+    cancellation: CaseEvent | None
+
+    @property
+    def id(self) -> UUID:
+        return self.event.id
+
+    @property
+    def sum(self) -> Decimal:
+        return Decimal((self.applied or self.decision).sum or 0)
+
+    @property
+    def is_in_balance(self) -> bool:
+        return self.applied is not None and not self.applied.is_lifted
+
+    @property
+    def awaits_lifting(self) -> bool:
+        return self.cancellation is not None and self.is_in_balance
+
+    def describe(self, case: Case, language: Language) -> str:
+        values = {"day": f"{case.calendar.to_local_date(self.event.at):%d.%m.%Y}", "total": f"{self.sum:.2f}"}
+        return load_display_names("complaints")["demand" if self.sum else "demand-without-sum"].render(language, values)
+
+
+def list_demands(case: Case) -> list[Demand]:
+    """Return the case's demands, oldest first. One whose announcement has not arrived is left out."""
+    demands = []
+    for event in case.events.values():
+        if not isinstance(event.body, RepaymentDemanded):
+            continue
+        announcement = case.events.get(event.body.announcement)
+        if announcement and isinstance(announcement.body, DemandIntended):
+            applied = _find_latest_application(case, event.id)
+            demands.append(Demand(event, event.body, announcement.body, applied, _find_cancellation(case, event.id)))
+    return sorted(demands, key=lambda demand: demand.event.version)
+
+
+def list_standing_demands(case: Case) -> list[Demand]:
+    return [demand for demand in list_demands(case) if demand.cancellation is None]
+
+
+def find_demand(case: Case, demand: UUID | None) -> Demand | None:
+    return next((one for one in list_demands(case) if one.id == demand), None)
+
+
+def get_sum_given_back(case: Case) -> Decimal:
+    """Return what the recipient has returned voluntarily in this case."""
+    if balance := case.get_latest_event(ContractBalanceChanged):
+        return Decimal(balance.given_back or 0)
+    latest = case.get_latest_event(BenefitEvent)
+    return Decimal(latest.standing.given_back or 0) if latest and latest.standing else Decimal(0)
+
+
+def _find_latest_application(case: Case, demand: UUID) -> DemandApplied | None:
+    bodies = (event.body for event in case.events.values())
+    applied = (body for body in bodies if isinstance(body, DemandApplied) and body.demand == demand)
+    return max(applied, key=lambda body: body.is_lifted, default=None)
+
+
+def _find_cancellation(case: Case, demand: UUID) -> CaseEvent | None:
+    """A complaint's satisfaction cannot be retracted, so the first one counts."""
+    complaints = set()
+    for event in sorted(case.events.values(), key=lambda event: event.version):
+        match body := event.body:
+            case ComplaintRegistered() if body.contested == demand:
+                complaints.add(body.complaint)
+            case ComplaintDecided(outcome="cancelled") if body.complaint in complaints:
+                return event
+            case DemandWithdrawn() if body.demand == demand:
+                return event
+    return None

@@ -1,0 +1,52 @@
+"""Integration events about a recipient's obligations, such as a report on a grant's use. They follow the end of the case."""
+
+from datetime import date
+from typing import Annotated, Literal
+
+from shared.contracts.answers import EncryptedAnswers
+from shared.contracts.common import CaseFact, Digest, Instant
+from shared.contracts.personal import Personal
+from shared.contracts.sensitive import Sensitive, SensitiveModel, SensitiveText
+
+ReviewOutcome = Literal["accepted", "returned", "breached", "excused", "reopened"]
+
+
+class ObligationEvent(CaseFact, SensitiveModel):
+    """Base class of the events about one review. `obligation` is a code of the act, and `review` counts from 1."""
+
+    obligation: SensitiveText
+    review: int
+
+
+class ObligationReminded(ObligationEvent):
+    """The recipient was asked for the report by `due` or, if `is_overdue`, was told that this deadline has passed."""
+
+    due: Instant
+    is_overdue: bool = False
+
+
+class ObligationReported(ObligationEvent):
+    """The recipient handed in a report, or an official entered one. It replaces the review's earlier report."""
+
+    answers: EncryptedAnswers = None
+    text: Personal | None = None
+    scans: tuple[Digest, ...] = ()
+    is_by_official: bool = False
+
+
+class ObligationReviewed(ObligationEvent):
+    """An executor accepted or returned the report or found a breach, or the head excused or reopened the review.
+
+    `repay` is the total that the act's formula asks back after a breach.
+    """
+
+    outcome: ReviewOutcome
+    reason: Personal | None = None
+    repay: Annotated[str | None, Sensitive(None)] = None
+
+
+class ObligationExtended(ObligationEvent):
+    """The head moved the review's last day to `until`."""
+
+    until: date
+    reason: Personal
