@@ -12,12 +12,14 @@ from starlette.datastructures import UploadFile
 
 from services.portal.api_client import ApiError, encode_path_segment
 from services.portal.api_types import RequestFieldError
-from services.portal.form_types import FormValue, JsonSchema, SubmittedForm
+from services.portal.form_types import FormValue, FormValues, JsonSchema, SubmittedForm
 from services.portal.forms import FILE_DIGEST_AND_NAME_SEPARATOR, FormField, list_all_fields, list_chosen_files
 from services.portal.visit import PortalRequestContext
 
 MAX_SHOWN_FILE_NAME_CHARACTERS = 80
 FILE_REFUSED_HTTP_STATUSES = (413, 422)
+TABLE_UPLOAD_TIMEOUT_SECONDS = 3600.0
+"""How long the API may take to validate and import an uploaded table."""
 
 
 async def upload_chosen_files(
@@ -119,3 +121,16 @@ def _merge_upload_errors(refusals: list[ApiError]) -> ApiError:
         "how": how,
     }
     return ApiError(refusals[0].status, {**refusals[0].details, "errors": [combined]})
+
+
+def encode_command_body(media_type: str, body: FormValues) -> FormValues:
+    """Return the arguments of a request that sends the body as JSON, or as a form with its files."""
+    if media_type == "application/json":
+        return {"json": body}
+    parts = [(name, part) for name, value in body.items() for part in (value if isinstance(value, list) else [value])]
+    files = [(name, (part.filename, part.file, part.content_type)) for name, part in parts if hasattr(part, "file")]
+    return {
+        "data": {name: value for name, value in body.items() if name not in dict(files)},
+        "files": files,
+        "timeout": TABLE_UPLOAD_TIMEOUT_SECONDS,
+    }

@@ -11,7 +11,7 @@ from starlette.responses import JSONResponse, Response
 from services.portal import eds, session
 from services.portal.api_client import ApiError, none_if_forbidden_or_not_found, none_if_unavailable
 from services.portal.api_types import AvailableCommandResponse, CommandResult, RequestFieldError
-from services.portal.attachments import copy_files_from_other_case, upload_chosen_files
+from services.portal.attachments import copy_files_from_other_case, encode_command_body, upload_chosen_files
 from services.portal.cases.incomplete.prefill import prefill_missing_documents_form
 from services.portal.cases.known_applicant import (
     FILLED_INPUT_NAME,
@@ -26,7 +26,7 @@ from services.portal.expertise.forms import (
     is_draft_unchanged,
     keep_draft,
 )
-from services.portal.form_types import FormValue, FormValues, SubmittedForm
+from services.portal.form_types import FormValue, SubmittedForm
 from services.portal.forms import (
     FormField,
     attach_errors_to_fields,
@@ -73,8 +73,6 @@ REDIRECT_PATH_BY_COMMAND = {
     "discard-draft": "/",
 }
 """The page to open after each of these commands. Other commands return to the previous page."""
-TABLE_UPLOAD_TIMEOUT_SECONDS = 3600.0
-"""How long the API may take to validate and import an uploaded table."""
 
 
 class PresentForm(NamedTuple):
@@ -164,7 +162,7 @@ async def _send_form(
             dry_run,
             only_repeat=present.is_stale,
             version=None if dry_run else present.offer.get("version"),
-            **_build_command_request_arguments(offer, body),
+            **encode_command_body(offer["media_type"], body),
         )
     except ApiError as problem:
         if not problem.is_not_sent_before:
@@ -339,15 +337,3 @@ async def _handle_rejected_command(
         submitted = {name: values for name, values in submitted.items() if name != DRAFT_DIGEST_INPUT}
     status = eds.HTTP_STATUS_OVERRIDE_BY_ERROR_CODE.get(problem.details.get("code", ""), problem.status)
     return await render_command_form(visit, offer, submitted, back, visit.describe_error(problem), status)
-
-
-def _build_command_request_arguments(offer: AvailableCommandResponse, body: FormValues) -> FormValues:
-    if offer["media_type"] == "application/json":
-        return {"json": body}
-    parts = [(name, part) for name, value in body.items() for part in (value if isinstance(value, list) else [value])]
-    files = [(name, (part.filename, part.file, part.content_type)) for name, part in parts if hasattr(part, "file")]
-    return {
-        "data": {name: value for name, value in body.items() if name not in dict(files)},
-        "files": files,
-        "timeout": TABLE_UPLOAD_TIMEOUT_SECONDS,
-    }

@@ -212,9 +212,10 @@ def _list_cases_selectable_for_bulk_action(
     Bulk actions exist only for procedure steps. Tasks with a `why` field are not steps, so they are left out. A user who
     manages no cases can tick only the steps that have a bulk action.
     """
-    steps = (task for task in tasks if visit.oversees_cases or task["kind"] in STEP_KINDS_WITH_BULK_ACTION)
+    kinds = STEP_KINDS_WITH_BULK_ACTION if visit.handles_cases else ("sign-contract",)
+    steps = (task for task in tasks if visit.oversees_cases or task["kind"] in kinds)
     cases = list(dict.fromkeys(task["application"] for task in steps if not task.get("why")))
-    return cases if visit.handles_cases and len(cases) > 1 else []
+    return cases if len(cases) > 1 else []
 
 
 async def _count_cases_with_unanswered_message(visit: PortalRequestContext) -> int:

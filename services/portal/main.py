@@ -50,7 +50,7 @@ from services.portal.offices.overview import pages as overview
 from services.portal.offices.register import pages as register
 from services.portal.offices.selection import pages as selection
 from services.portal.path_numbers import ShortIntegerConvertor
-from services.portal.payments import budgets, statement
+from services.portal.payments import budgets, grants, statement
 from services.portal.payments import pages as payments
 from services.portal.regulations.catalogue import catalogue_page, expired_services_page, public_service_page
 from services.portal.regulations.diagrams import pages as diagrams
@@ -93,6 +93,7 @@ ROUTES: tuple[PageRoute, ...] = (
     *evaluation.ROUTES,
     *payments.ROUTES,
     *budgets.ROUTES,
+    *grants.ROUTES,
     *statement.ROUTES,
     *selection.ROUTES,
     *delivery.ROUTES,

@@ -9,6 +9,7 @@ from zipfile import ZIP_STORED, ZipFile, ZipInfo
 from openpyxl import Workbook
 from openpyxl.styles import Alignment, Font
 from openpyxl.utils import get_column_letter
+from openpyxl.worksheet.properties import PageSetupProperties
 from openpyxl.worksheet.worksheet import Worksheet
 
 XLSX_MEDIA_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
@@ -28,6 +29,19 @@ def new_workbook() -> Workbook:
     """Return a workbook without any sheets."""
     book = Workbook()
     del book[book.sheetnames[0]]
+    return book
+
+
+def new_list_workbook(title: str, columns: Sequence[tuple[str, int]], row_count: int) -> Workbook:
+    """Return a workbook for one list, ready to filter and print. Each column is a heading and its width."""
+    book = new_workbook()
+    sheet = book.create_sheet(title)
+    set_column_widths(sheet, *(width for _, width in columns))
+    write_row(sheet, 1, [heading for heading, _ in columns], bold=True)
+    sheet.freeze_panes, sheet.print_title_rows = "B2", "1:1"
+    sheet.auto_filter.ref = f"A1:{get_column_letter(len(columns))}{row_count + 1}"
+    sheet.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
+    sheet.page_setup.orientation, sheet.page_setup.fitToHeight = "landscape", 0
     return book
 
 

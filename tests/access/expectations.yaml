@@ -374,6 +374,9 @@ commission:
   POST /sittings/{sitting}/ranking: secretary
   GET /calls: payment-readers*
   GET /calls/{act}/{procedure}/{call}: payment-readers
+  GET /calls/{act}/{procedure}/{call}/grants: payment-readers
+  GET /calls/{act}/{procedure}/{call}/workbook: payment-readers
+  GET /calls/{act}/{procedure}/{call}/orders-to-pay: account-readers
   POST /sittings/{sitting}/corrections/roll-call: secretary
   POST /sittings/{sitting}/corrections/{application}/note: secretary
   POST /sittings/{sitting}/corrections/{application}/reasons: secretary

@@ -3,6 +3,8 @@
 from services.commission.payments.balance import api as balance_api
 from services.commission.payments.contract import api as contract_api
 from services.commission.payments.contract.projections import CONTRACT_TASKS_PROJECTION
+from services.commission.payments.grants import api as grants_api
+from services.commission.payments.grants.projections import CALL_APPLICATIONS_PROJECTION
 from services.commission.payments.journal import api as journal_api
 from services.commission.payments.journal import benefit_report_api
 from services.commission.payments.journal import checks_api as journal_checks_api
@@ -30,6 +32,7 @@ AREA = Area(
         confirming.router,
         *order_api.ROUTERS,
         contract_api.router,
+        grants_api.router,
         oversight_api.router,
         journal_api.router,
         benefit_report_api.router,
@@ -40,5 +43,10 @@ AREA = Area(
         order_domain.EVENT_CLASSES_BY_STORED_NAME,
         journal_domain.EVENT_CLASSES_BY_STORED_NAME,
     ),
-    projections=(ENTITLEMENTS_PROJECTION, CONTRACT_TASKS_PROJECTION, PAYMENT_REVIEW_PROJECTION),
+    projections=(
+        ENTITLEMENTS_PROJECTION,
+        CONTRACT_TASKS_PROJECTION,
+        PAYMENT_REVIEW_PROJECTION,
+        CALL_APPLICATIONS_PROJECTION,
+    ),
 )

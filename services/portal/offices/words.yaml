@@ -141,6 +141,11 @@ selection-commission-against: {kk: "Комиссия қолдамады", ru: "�
 selection-total: {kk: "Кесте бойынша барлығы: {0}", ru: "Всего в таблице: {0}", en: "Total of the table: {0}"}
 selection-budget: {kk: "Жылдық бюджетте қазір қалғаны: {0}", ru: "Сейчас в бюджете года осталось {0}", en: "The year's budget now has {0} left"}
 selection-sign: {kk: "Белгіленгендерге қол қою", ru: "Подписать отмеченные", en: "Sign the ticked cases"}
+selection-record: {kk: "Белгіленгендерді жазу", ru: "Записать отмеченные", en: "Record the ticked ones"}
+selection-confirm: {kk: "Белгіленгендерді растау", ru: "Подтвердить отмеченные", en: "Confirm the ticked ones"}
+selection-details: {kk: "Мәліметтер", ru: "Сведения", en: "Details"}
+selection-contract: {kk: "Шартты оқу", ru: "Прочитать договор", en: "Read the contract"}
+selection-contracts: {kk: "Барлық шарт бір PDF файлда ({0})", ru: "Все договоры одним PDF ({0})", en: "All contracts as one PDF ({0})"}
 selection-left-out: {kk: "Кестеге кірмеген істер", ru: "Не вошли в таблицу", en: "Not in the table"}
 selection-own-page: {kk: "Бұл іс өз бетінде ресімделеді.", ru: "Это дело оформляют на его странице.", en: "This case is handled on its own page."}
 selection-other-step: {kk: "Іс қазір бұл әрекетті сізден күтпейді ({0}).", ru: "Дело сейчас не ждёт от вас этого действия ({0}).", en: "The case is not waiting for you to do this ({0})."}

@@ -205,6 +205,32 @@ treasury-reason: {kk: "себебі:", ru: "причина:", en: "reason:"}
 treasury-reports: {kk: "Қазынашылық хабарламалары", ru: "Сообщения казначейства", en: "The treasury's reports"}
 grant-payment: {kk: "Грантты төлеу", ru: "Выплата гранта", en: "Payment of the grant"}
 contract-tasks: {kk: "Реттеуді күтіп тұрған шарттар: {0}", ru: "Договоры, требующие решения: {0}", en: "Contracts to settle: {0}"}
+grants: {kk: "Гранттар", ru: "Гранты", en: "Grants"}
+grants-workbook: {kk: "Барлық өтініш (XLSX)", ru: "Все заявления (XLSX)", en: "All applications (XLSX)"}
+grants-none: {kk: "Бұл сатыда грант жоқ.", ru: "На этом этапе грантов нет.", en: "No grant is at this stage."}
+grants-no-calls: {kk: "Гранттар конкурсы әлі жарияланған жоқ.", ru: "Конкурсы на гранты ещё не объявлялись.", en: "No call for grants has been announced."}
+grants-other-calls: {kk: "Басқа конкурстар", ru: "Другие конкурсы", en: "Other calls"}
+grants-sign-contract: {kk: "Шарттарға қол қою", ru: "Подписать договоры", en: "Sign the contracts"}
+grants-record-signature: {kk: "Қағаздағы қолдарды жазу", ru: "Записать подписи на бумаге", en: "Record signatures on paper"}
+grants-record-contract-payment: {kk: "Төлемдерді жазу", ru: "Записать выплаты", en: "Record the payments"}
+grants-confirm-request: {kk: "Жазбаларды растау", ru: "Подтвердить записи", en: "Confirm the entries"}
+grants-orders: {kk: "Бухгалтерге арналған кесте", ru: "Таблица для бухгалтера", en: "The accountant's table"}
+grants-orders-how: {kk: "Төлем жазылғанша тапсырма кестеде қалады. Екі рет төлемеңіз.", ru: "Поручение остаётся в ней, пока выплата не записана. Не платите дважды.", en: "An order stays in it until its payment is recorded. Do not pay twice."}
+grants-project: {kk: "Жоба", ru: "Проект", en: "Project"}
+grants-state: {kk: "Жағдайы", ru: "Состояние", en: "State"}
+grants-debt: {kk: "Берешек", ru: "Долг", en: "Owed"}
+grants-advised-against: {kk: "институт ұсынбады", ru: "институт не рекомендовал", en: "the institute advised against it"}
+grants-unconfirmed: {kk: "Жазба екінші қызметкерді күтуде", ru: "Запись ждёт второго сотрудника", en: "An entry waits for a second official"}
+grants-repaid: {kk: "қайтарылғаны {0}", ru: "возвращено {0}", en: "{0} repaid"}
+grants-untold: {kk: "Жеңімпазға әлі хабарланған жоқ", ru: "Победитель ещё не уведомлён", en: "The winner has not been notified yet"}
+grants-signed: {kk: "Шартқа қол қойылды: {0}", ru: "Договор подписан {0}", en: "Signed on {0}"}
+grants-task-due: {kk: "Шотты қайта енгізіңіз", ru: "Внесите счёт заново", en: "Enter the account again"}
+grants-task-withheld: {kk: "Тапсырманы төлеуге болмайды", ru: "Поручение платить нельзя", en: "The order must not be paid"}
+grants-task-conflict: {kk: "Қазынашылық есебі жазбаға қайшы", ru: "Отчёт казначейства расходится с записью", en: "The treasury contradicts an entry"}
+grants-report-handed-in: {kk: "Есеп тексеруді күтуде", ru: "Отчёт ждёт проверки", en: "The report awaits its check"}
+grants-report-late: {kk: "Есептің мерзімі өтті: {0}", ru: "Отчёт просрочен, срок был {0}", en: "The report was due on {0}"}
+grants-report-by: {kk: "Есеп мерзімі: {0}", ru: "Отчёт до {0}", en: "Report by {0}"}
+grants-paid: {kk: "{0} төленді, {1}", ru: "Выплачено {0}, {1}", en: "{0} paid on {1}"}
 contracts-ordered: {kk: "Төлемі әлі жазылмаған гранттар: {0}", ru: "Гранты, выплата которых ещё не записана: {0}", en: "Grants whose payment is not recorded yet: {0}"}
 contract-task-due: {kk: "Грант әлі төленуге тиіс. Шотты алушыдан нақтылап, қайта енгізіңіз.", ru: "Грант остаётся к выплате. Уточните счёт у получателя и внесите его заново.", en: "The grant stays due. Check the account with the recipient, and enter it again."}
 contract-task-withheld: {kk: "Тапсырма тоқтатылды. Оның төленген-төленбегенін анықтап, төлемді немесе қайтаруды жазыңыз.", ru: "Поручение приостановлено. Выясните, оплачено ли оно, и запишите выплату или возврат.", en: "An order is withheld. Find out whether it was paid, and record its payment or return."}

@@ -180,7 +180,10 @@ class TestRequisites:
         await office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, policy)
         office.grants[FARIDA] += office.grants[HEAD]
         own, others = [(await self.find_commands(office, who, application))["sign-result"] for who in (FARIDA, HEAD)]
-        assert (own["blocked"]["type"].endswith("account-needs-second-official"), others["blocked"]) == (True, None)
+        assert (bool(own["blocked"]), others["blocked"]) == (True, None)
+        papers = own["form"]["properties"]["papers"]["const"]
+        refused = await office.post(FARIDA, f"/results/{application}/signature", papers=papers)
+        assert refused.json()["code"] == "account-needs-second-official"
         assert self.IBAN in str(others)
 
     async def test_only_the_policy_makes_the_route_refuse_a_contract_with_blanks(self, region: Region) -> None:

@@ -13,6 +13,7 @@ from services.commission.access import (
 from services.commission.benefits.grant_budget.call_budget import CallBudget
 from services.commission.benefits.grant_budget.calls import (
     CallForApplicationsKey,
+    LatestCallDefinition,
     load_call_budget,
     load_latest_call_definition,
     load_latest_call_definitions,
@@ -25,6 +26,7 @@ from services.commission.sitting.competition.schemas import (
     OwnPointsResponse,
     RankingResponse,
 )
+from shared.case.money.payment_details import pays_by_contract
 from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
     CaseAccessScope,
@@ -68,13 +70,14 @@ async def get_ranking(
 
 @router.get("/calls", summary="My providers' calls that are ranked by points or state money, the latest first")
 async def list_calls(
-    request: Request, caller: CallBudgetReaderCaller, language: RequestLanguage
+    request: Request, caller: CallBudgetReaderCaller, language: RequestLanguage, contracts: bool = False
 ) -> list[CallMoneyResponse]:
+    """With `contracts`, list instead the calls whose grants are paid by contract."""
     work = await begin_unit_of_work_for_reading(request, caller)
     calls = [
         current
         for current in (await load_latest_call_definitions(work)).values()
-        if (current.call.tenge or current.edition.procedure.scores)
+        if _is_listed(current, contracts)
         and can_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(current.edition.procedure.provider.code))
     ]
     await work.prefetch_events((), [CallBudget.create_id(*current.key) for current in calls])
@@ -82,6 +85,11 @@ async def list_calls(
         queries.build_call_for_applications_budget_response(current, await load_call_budget(work, current), language)
         for current in sorted(calls, key=lambda current: current.opens, reverse=True)
     ]
+
+
+def _is_listed(current: LatestCallDefinition, contracts: bool) -> bool:
+    procedure = current.edition.procedure
+    return pays_by_contract(procedure) if contracts else bool(current.call.tenge or procedure.scores)
 
 
 @router.get("/calls/{act}/{procedure}/{call}", summary="What is free of a call's money, and who is next in line")

@@ -8,8 +8,6 @@ from typing import NamedTuple
 from fastapi import Request, Response
 from fastapi.responses import StreamingResponse
 from openpyxl import Workbook
-from openpyxl.utils import get_column_letter
-from openpyxl.worksheet.properties import PageSetupProperties
 
 from services.intake.offices.register.commands import RegisterSort
 from services.intake.offices.register.filters import RegisterSqlCondition, format_readable_cases_sql
@@ -25,7 +23,7 @@ from shared.case.people.read_access import CasePart
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
-from shared.tables.xlsx import XLSX_MEDIA_TYPE, new_workbook, set_column_widths, write_row
+from shared.tables.xlsx import XLSX_MEDIA_TYPE, new_list_workbook
 from shared.tables.xlsx_stream import StreamedCellValue, StreamingXlsxWriter
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code, load_display_names
@@ -105,15 +103,9 @@ async def _stream_workbook(
 
 
 def _build_empty_workbook(layout: RegisterLayout, row_count: int, language: Language) -> Workbook:
-    book, widths = new_workbook(), layout.column_widths
-    sheet = book.create_sheet(get_display_name_for_code("register", layout.title, language))
-    set_column_widths(sheet, *widths.values())
-    write_row(sheet, 1, [get_display_name_for_code("register", name, language) for name in widths], bold=True)
-    sheet.freeze_panes, sheet.print_title_rows = "B2", "1:1"
-    sheet.auto_filter.ref = f"A1:{get_column_letter(len(widths))}{row_count + 1}"
-    sheet.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
-    sheet.page_setup.orientation, sheet.page_setup.fitToHeight = "landscape", 0
-    return book
+    widths = layout.column_widths
+    columns = [(get_display_name_for_code("register", name, language), width) for name, width in widths.items()]
+    return new_list_workbook(get_display_name_for_code("register", layout.title, language), columns, row_count)
 
 
 async def _build_cells_for_cases(

@@ -46,6 +46,7 @@ STEP_KINDS_WITH_BULK_ACTION = (
     "register-result",
     "issue",
     "notify",
+    "sign-contract",
 )
 FIELDS_PREVENTING_BULK_ACTION = ("answers", "signature", "scans", "requisites")
 """A command with one of these form fields is not offered as a bulk action, only on the case's own page."""
@@ -88,6 +89,7 @@ class BulkAction(TypedDict):
     cases: NotRequired[list[ActionCase]]
     ended: NotRequired[Sequence[Mapping[str, object]]]
     is_table: NotRequired[bool]
+    media_type: NotRequired[str]
     left_out: NotRequired[Sequence[Mapping[str, object]]]
     total: NotRequired[str]
     budget: NotRequired[str | None]

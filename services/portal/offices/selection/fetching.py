@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Sequence
 
-from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
+from services.portal.api_client import CASE_HANDLING_SERVICES, ApiError, none_if_forbidden_or_not_found
 from services.portal.cases.state import fetch_case_commands, fetch_case_state
 from services.portal.offices.selection.actions import SelectedCase, select_commands_allowed_in_bulk
 from services.portal.offices.selection.signing_table import COMMANDS_BY_TABLE
@@ -29,7 +29,8 @@ async def _fetch_case(visit: PortalRequestContext, application: str) -> Selected
     if state is None or "status" not in state:
         return None
     has_ended, name = bool(state.get("result")), state["applicant"]["name"]
-    offers = [] if has_ended else await fetch_case_commands(visit, application)
+    services = ("commission",) if state["status"]["code"] == "contract" else () if has_ended else CASE_HANDLING_SERVICES
+    offers = await fetch_case_commands(visit, application, services=services)
     verdict = None
     if any(offer["name"] in COMMANDS_BY_TABLE["decide"] for offer in offers):
         read = visit.api.read("/api/commission/v1/applications/{application}/verdict", application=application)
@@ -41,7 +42,7 @@ async def _fetch_case(visit: PortalRequestContext, application: str) -> Selected
         state["status"]["title"],
         has_ended,
         select_commands_allowed_in_bulk(offers),
-        {offer["name"]: offer for offer in offers},
+        {offer["name"]: offer for offer in sorted(offers, key=lambda offer: not offer["blocked"])},
         verdict,
         has_notice=bool(name) and any(message["event"] == "ApplicantNotified" for message in state.get("messages", ())),
     )

@@ -1,5 +1,6 @@
 """The pages for bulk actions: an official runs one command on several selected cases and sees the results."""
 
+import asyncio
 import re
 from collections.abc import Mapping, Sequence
 from uuid import UUID
@@ -12,7 +13,13 @@ from services.portal.api_client import ApiError
 from services.portal.api_types import Problem
 from services.portal.command import prepare_command_form
 from services.portal.form_types import SubmittedForm
-from services.portal.forms import FormField, attach_errors_to_fields, list_all_fields, restore_submitted_values
+from services.portal.forms import (
+    FormField,
+    attach_errors_to_fields,
+    list_all_fields,
+    list_chosen_files,
+    restore_submitted_values,
+)
 from services.portal.offices.selection.actions import (
     ActionCase,
     BulkAction,
@@ -25,10 +32,11 @@ from services.portal.offices.selection.fetching import fetch_selected_cases
 from services.portal.offices.selection.sending import BulkRun, build_row_fields
 from services.portal.offices.selection.signing_table import list_signing_tables
 from services.portal.stale_forms import are_alike
-from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
+from services.portal.visit import FILE_RESPONSE_HEADERS, GET_AND_POST, PageRoute, PortalRequestContext
+from shared.documents.packets import join_pdfs
 
 MAX_SELECTED_CASES = 50
-RETURN_URL_PATTERN = re.compile(r"/(cases|work|sittings/[0-9a-f-]{36})?(\?[!-~]*)?")
+RETURN_URL_PATTERN = re.compile(r"/(cases|work|grants|sittings/[0-9a-f-]{36})?(\?[!-~]*)?")
 SELECTION_FORM_INPUT = "selection"
 """The hidden input by which a login recognises an interrupted bulk action. It holds the URL of the list."""
 
@@ -40,7 +48,13 @@ async def bulk_action_page(visit: PortalRequestContext) -> Response:
     """
     if visit.request.method == "POST":
         async with visit.request.form() as form:
-            return await _submit(visit, {name: [str(value) for value in form.getlist(name)] for name in form})
+            texts = {name: sent for name in form if (sent := [v for v in form.getlist(name) if isinstance(v, str)])}
+            files = {
+                name: chosen
+                for name in form
+                if name.endswith(".scan") and (chosen := list_chosen_files(form.getlist(name)))
+            }
+            return await _submit(visit, texts, files)
     ids, back = _read_selected_ids(visit), _check_return_url(visit.request.query_params.get("back", ""))
     if not 0 < len(ids) <= MAX_SELECTED_CASES:
         error = visit.build_portal_error("selection-too-many" if ids else "selection-empty", MAX_SELECTED_CASES)
@@ -51,6 +65,16 @@ async def bulk_action_page(visit: PortalRequestContext) -> Response:
 async def download_notices(visit: PortalRequestContext) -> Response:
     query = {"application": _read_selected_ids(visit)}
     return await visit.proxy_file_download("/api/notification/v1/notices/packet", params=query)
+
+
+async def download_contracts(visit: PortalRequestContext) -> Response:
+    urls = [f"/api/commission/v1/contracts/{application}/paper" for application in _read_selected_ids(visit)]
+    if not 0 < len(urls) <= MAX_SELECTED_CASES:
+        raise ApiError(404, {})
+    if len(urls) == 1:
+        return await visit.proxy_file_download(urls[0])
+    files = [(await visit.api.send_request("GET", url)).content for url in urls]
+    return Response(await asyncio.to_thread(join_pdfs, files), 200, FILE_RESPONSE_HEADERS, "application/pdf")
 
 
 async def show_selection_again(
@@ -152,14 +176,14 @@ def _build_bulk_action_link(action: BulkAction | PartialAction, ids: list[str], 
     }
 
 
-async def _submit(visit: PortalRequestContext, submitted: dict[str, list[str]]) -> Response:
+async def _submit(visit: PortalRequestContext, submitted: dict[str, list[str]], files: SubmittedForm) -> Response:
     """Run the action, return the texts to sign, or reopen the form. An ended session asks for a login and keeps the input."""
     try:
         if visit.api.token is None:
             raise ApiError(401, {})
         if "reopen" in submitted:
             return await show_selection_again(visit, submitted)
-        run = BulkRun(visit, visit.signer.verify(visit.account_id, submitted.get("command", [""])[0]), submitted)
+        run = BulkRun(visit, visit.signer.verify(visit.account_id, submitted.get("command", [""])[0]), submitted, files)
         if not run.cases:
             return await show_selection_again(visit, submitted, visit.build_portal_error("selection-empty"))
         if "text" in visit.request.query_params:
@@ -178,8 +202,7 @@ async def _render_result(run: BulkRun, errors: Mapping[str, ApiError]) -> Respon
     if 401 in statuses:
         raise ApiError(401, {})
     done = [case for case in run.cases if case["id"] not in errors]
-    has_common_input = run.action["form"]["properties"].keys() - {"signature"}
-    if first and has_common_input and not done and statuses == {422} and first.field_errors:
+    if first and not done and statuses == {422} and _is_about_common_input(run.action, first):
         return await show_selection_again(run.visit, run.submitted, first.details)
     failed = [
         {**case, "why": await _explain_failure(run.visit, case, errors[case["id"]])}
@@ -190,12 +213,19 @@ async def _render_result(run: BulkRun, errors: Mapping[str, ApiError]) -> Respon
         "offices/selection/result.html",
         action=run.action,
         done=done,
+        is_pending=any(line["format"] == "pending" for case in done for line in case.get("says", ())),
         failed=[*failed, *run.action["ended"]],
         unticked=[case for case in run.action["cases"] if case not in run.cases],
         submitted=run.submitted,
-        can_retry=any(status == 429 or status >= 500 for status in statuses),
+        can_retry=not run.files and any(status == 429 or status >= 500 for status in statuses),
         back=_get_return_url(run.submitted),
     )
+
+
+def _is_about_common_input(action: BulkAction, error: ApiError) -> bool:
+    common = action["form"]["properties"].keys() - {"signature"}
+    wrong = {fault["pointer"].strip("/").partition("/")[0] for fault in error.field_errors}
+    return bool(common & wrong if action.get("is_table") else common and wrong)
 
 
 async def _explain_failure(visit: PortalRequestContext, case: ActionCase, error: ApiError) -> str:
@@ -210,5 +240,6 @@ async def _explain_failure(visit: PortalRequestContext, case: ActionCase, error:
 ROUTES: tuple[PageRoute, ...] = (
     ("/selection", bulk_action_page, ()),
     ("/selection/notices/paper", download_notices, ()),
+    ("/selection/contracts/paper", download_contracts, ()),
     ("/selection/{command}", bulk_action_page, GET_AND_POST),
 )

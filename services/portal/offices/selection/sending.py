@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from services.portal.api_client import ApiError
+from services.portal.attachments import encode_command_body
 from services.portal.form_types import SubmittedForm
 from services.portal.forms import FormField, build_form_fields, build_request_body, fetch_no_options
 from services.portal.offices.selection.actions import ActionCase, BulkAction
@@ -25,6 +26,7 @@ class BulkRun:
     visit: PortalRequestContext
     action: BulkAction
     submitted: SubmittedForm
+    files: SubmittedForm
 
     @property
     def cases(self) -> list[ActionCase]:
@@ -88,7 +90,8 @@ class BulkRun:
         form, zone = self.action["form"], self.action["zone"]
         fields = [field for field in await build_form_fields(form, fetch_no_options) if field.kind != "signature"]
         common = build_request_body(form, fields, self.submitted, zone)
-        own = build_request_body({}, await build_row_fields(case), self.submitted, zone)
+        own = build_request_body({}, await build_row_fields(case), {**self.submitted, **self.files}, zone)
         key = f"{self.submitted.get('key', [''])[0]}:{case['id']}"
         body = common | case["fixed"] | own | signature
-        await self.visit.api.send_command(self.action["method"], case["href"], key, dry_run, json=body)
+        encoded = encode_command_body(self.action.get("media_type", "application/json"), body)
+        await self.visit.api.send_command(self.action["method"], case["href"], key, dry_run, **encoded)

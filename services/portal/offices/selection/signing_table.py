@@ -1,6 +1,6 @@
-"""Builds the bulk actions in which an official signs one document for each case: deciding and notifying.
+"""Builds the bulk actions in which an official signs or records something different for each case.
 
-They are shown as a table, because the official must see what each signature says. A row has its own command, and may
+They are shown as a table, because the official must see what each command says. A row has its own command, and may
 have its own inputs, such as the ground of a refusal.
 """
 
@@ -17,13 +17,18 @@ from services.portal.offices.selection.actions import (
     get_constant_field_values,
     merge_commands_into_bulk_action,
 )
+from services.portal.offices.selection.contract_tables import COMMON_FIELDS_BY_CONTRACT_TABLE, suits_contract_table
 
 REFUSAL_COMMANDS = ("refuse-service", "intend-refusal")
-COMMANDS_BY_TABLE = {"decide": ("grant-service", *REFUSAL_COMMANDS), "notify": ("notify",)}
-WARNING_NAMES = ("recorded", "unfavourable", "other_name", "apply_by", "review_after_grant")
-"""The values that speak against a grant. A row with one of them is not ticked at first."""
+COMMANDS_BY_TABLE = {
+    "decide": ("grant-service", *REFUSAL_COMMANDS),
+    **{name: (name,) for name in ("notify", *COMMON_FIELDS_BY_CONTRACT_TABLE)},
+}
+WARNING_NAMES = ("recorded", "unfavourable", "other_name", "apply_by", "review_after_grant", "new_account")
+"""The values that speak against a grant or need a check. A row with one of them is not ticked at first."""
 BUDGET_VALUE_NAME = "left"
 """The value that every grant changes, so that it belongs to the table and not to a row."""
+VALUES_SHOWN_ELSEWHERE = ("total", "amount", "number", "parties", "recipient", BUDGET_VALUE_NAME)
 
 
 def list_signing_tables(cases: Sequence[SelectedCase], translate: Callable[[str], str]) -> list[BulkAction]:
@@ -33,10 +38,7 @@ def list_signing_tables(cases: Sequence[SelectedCase], translate: Callable[[str]
     for name in COMMANDS_BY_TABLE:
         offers = {case.id: offer for case in cases if (offer := _choose_command(name, case))}
         listed = [replace(case, commands={name: offers[case.id]}) for case in cases if case.id in offers]
-        action = listed and (
-            _build_deciding(listed, translate) if name == "decide" else merge_commands_into_bulk_action(name, listed)
-        )
-        if action:
+        if listed and (action := _build_common_form(name, listed, translate)):
             rows = [_build_row(case, offers[case.id]) for case in listed]
             left_out = [_describe_left_out_case(name, case) for case in cases if case.id not in offers]
             total = sum(Decimal(row["total"]) for row in rows if row["total"])
@@ -59,8 +61,9 @@ def has_row_changed(table: str, row: ActionCase, case: SelectedCase) -> bool:
 
 def _choose_command(table: str, case: SelectedCase) -> AvailableCommandResponse | None:
     """Return the case's command in this table. A decision follows the commission, and a grant must say what it gives."""
-    if table == "notify":
-        return _find_available(case, ["notify"])
+    if table != "decide":
+        offer = _find_available(case, [table])
+        return offer if offer and suits_contract_table(case, offer) else None
     if case.verdict and case.verdict["outcome"] == "refused":
         return _find_available(case, REFUSAL_COMMANDS)
     grant = _find_available(case, ["grant-service"])
@@ -73,6 +76,28 @@ def _find_available(case: SelectedCase, names: Sequence[str]) -> AvailableComman
 
 def _find_value(offer: AvailableCommandResponse, name: str) -> str | None:
     return next((line["value"] for line in offer["says"] if line["name"] == name), None)
+
+
+def _build_common_form(table: str, cases: Sequence[SelectedCase], translate: Callable[[str], str]) -> BulkAction | None:
+    if table == "decide":
+        return _build_deciding(cases, translate)
+    if table == "notify":
+        return merge_commands_into_bulk_action(table, cases)
+    offer = cases[0].commands[table]
+    form, common = offer["form"], COMMON_FIELDS_BY_CONTRACT_TABLE[table]
+    return {
+        "name": table,
+        "title": offer["title"],
+        "effect": offer["effect"],
+        "method": offer["method"],
+        "media_type": offer["media_type"],
+        "zone": offer["zone"],
+        "is_step": offer["step"] is not None,
+        "form": {
+            "properties": {name: schema for name, schema in form["properties"].items() if name in common},
+            "required": [name for name in form["required"] if name in common],
+        },
+    }
 
 
 def _build_deciding(cases: Sequence[SelectedCase], translate: Callable[[str], str]) -> BulkAction:
@@ -105,8 +130,8 @@ def _build_row(case: SelectedCase, offer: AvailableCommandResponse) -> ActionCas
         "href": offer["href"],
         "fixed": get_constant_field_values(offer) | unconfirmed,
         "form": {"properties": {} if offer["name"] == "notify" else _list_own_fields(case, offer)},
-        "says": [line for line in says if line["name"] not in ("total", BUDGET_VALUE_NAME)],
-        "total": _find_value(offer, "total"),
+        "says": [line for line in says if line["name"] not in VALUES_SHOWN_ELSEWHERE],
+        "total": _find_value(offer, "total") or _find_value(offer, "amount"),
         "is_signed": "signature" in properties,
         "is_refusal": is_refusal,
         "is_ticked": not is_refusal and not any(line["is_warning"] for line in says),
@@ -114,12 +139,13 @@ def _build_row(case: SelectedCase, offer: AvailableCommandResponse) -> ActionCas
 
 
 def _list_own_fields(case: SelectedCase, offer: AvailableCommandResponse) -> dict[str, JsonSchema]:
-    """Return the fields that a decision needs. A refusal starts with the commission's reasons."""
+    """Return the fields that a row needs. A refusal starts with the commission's reasons."""
     needed, properties = (*offer["form"]["required"], "answers"), offer["form"]["properties"]
+    common = COMMON_FIELDS_BY_CONTRACT_TABLE.get(offer["name"], ("signature",))
     fields = {
         name: schema
         for name, schema in properties.items()
-        if name in needed and name != "signature" and "const" not in schema
+        if name in needed and name not in common and "const" not in schema
     }
     if "reasons" in fields and case.verdict:
         fields["reasons"] = {"default": case.verdict["reasons"], **fields["reasons"]}

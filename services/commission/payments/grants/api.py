@@ -1,0 +1,114 @@
+"""Routes to read the table of a call's grants and to download its workbooks."""
+
+import asyncio
+from typing import Annotated, get_args
+
+from fastapi import APIRouter, Depends, Query, Request, Response
+
+from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.benefits.entitlement.api import OfficialOrAuditorCaller
+from services.commission.benefits.grant_budget.calls import (
+    CallForApplicationsKey,
+    LatestCallDefinition,
+    load_latest_call_definition,
+)
+from services.commission.payments.grants import queries, workbooks
+from services.commission.payments.grants.projections import CALL_APPLICATIONS_PROJECTION
+from services.commission.payments.grants.schemas import CallGrantsResponse, GrantStage, OtherStage
+from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part, require_may_read_case_part
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.pagination import Cursor, PageSize, decode_cursor, encode_cursor
+from shared.tables.xlsx import XLSX_MEDIA_TYPE
+from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
+from shared.web.commands import FilterText
+from shared.web.language import RequestLanguage
+from shared.web.openapi import describe_file_response
+from shared.web.read_your_writes import ReadYourWrites
+
+router = APIRouter(
+    prefix=COMMISSION_API_PREFIX + "/calls/{act}/{procedure}/{call}",
+    tags=["payments"],
+    dependencies=[Depends(ReadYourWrites(CALL_APPLICATIONS_PROJECTION.name))],
+)
+
+
+async def read_call_key(act: str, procedure: str, call: str) -> CallForApplicationsKey:
+    return CallForApplicationsKey(f"{act}/{procedure}", call)
+
+
+CallKey = Annotated[CallForApplicationsKey, Depends(read_call_key)]
+
+
+@router.get("/grants", summary="A call's grants that are to sign, to pay, to report, owed or closed")
+async def list_call_grants(
+    key: CallKey,
+    request: Request,
+    caller: OfficialOrAuditorCaller,
+    language: RequestLanguage,
+    stage: Annotated[GrantStage | None, Query(description="Default: the first that has a grant")] = None,
+    cursor: Cursor = None,
+    limit: PageSize = 50,
+) -> CallGrantsResponse:
+    work, call = await _open_call(request, caller, key, CasePart.PAYMENTS)
+    totals = await queries.fetch_stage_totals(work, call, language)
+    stage = stage or next((total for total in totals if total.count), totals[0]).stage
+    after = decode_cursor(cursor, tuple[FilterText])[0] if cursor else ""
+    rows = await queries.fetch_call_rows(work, call, [stage], language, after, limit + 1)
+    await _disclose(request, caller, call, rows[:limit])
+    following = encode_cursor(rows[limit - 1].grant.number) if rows[limit:] else None
+    return CallGrantsResponse(stage=stage, totals=totals, items=[row.grant for row in rows[:limit]], next=following)
+
+
+@router.get(
+    "/workbook",
+    summary="All applications of a call as a table, with verdicts, points, money and answers",
+    response_class=Response,
+    responses=describe_file_response(XLSX_MEDIA_TYPE),
+)
+async def download_call_workbook(
+    key: CallKey, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
+) -> Response:
+    work, call = await _open_call(request, caller, key, CasePart.PAYMENTS)
+    rows = await queries.fetch_call_rows(work, call, [*get_args(GrantStage), *get_args(OtherStage)], language)
+    await _disclose(request, caller, call, rows)
+    content = await asyncio.to_thread(workbooks.write_applications_workbook, key.code, rows, language)
+    return _serve_workbook(content, "applications.xlsx")
+
+
+@router.get(
+    "/orders-to-pay",
+    summary="A call's payment orders without an outcome, as a table for the accountant",
+    response_class=Response,
+    responses=describe_file_response(XLSX_MEDIA_TYPE),
+)
+async def download_orders_to_pay(
+    key: CallKey, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
+) -> Response:
+    """Withheld orders are left out, and so are contracts with an entry that waits for a second official."""
+    work, call = await _open_call(request, caller, key, CasePart.BANK_ACCOUNTS)
+    orders = await queries.list_orders_to_pay(work, call)
+    await log_data_access(request, caller, {money.case.application for money, _ in orders})
+    content = await asyncio.to_thread(workbooks.write_orders_workbook, orders, language)
+    return _serve_workbook(content, "orders-to-pay.xlsx")
+
+
+async def _open_call(
+    request: Request, caller: Caller, key: CallForApplicationsKey, part: CasePart
+) -> tuple[UnitOfWork, LatestCallDefinition]:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    call = await load_latest_call_definition(work, key)
+    require_may_read_case_part(caller, part, CaseAccessScope(call.edition.procedure.provider.code))
+    return work, call
+
+
+async def _disclose(request: Request, caller: Caller, call: LatestCallDefinition, rows: list[queries.CallRow]) -> None:
+    """Log the access, and remove the verdicts for a caller who may not read conclusions."""
+    if not can_read_case_part(caller, CasePart.CONCLUSION, CaseAccessScope(call.edition.procedure.provider.code)):
+        for row in rows:
+            row.grant.is_recommended = None
+    await log_data_access(request, caller, [row.grant.application for row in rows])
+
+
+def _serve_workbook(content: bytes, name: str) -> Response:
+    return Response(content, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": f"attachment; filename={name}"})

@@ -1,0 +1,89 @@
+"""Reads the rows of a call's table, and adds the names and accounts that no read model stores."""
+
+from collections.abc import Sequence
+from typing import NamedTuple, get_args
+from uuid import UUID
+
+from pydantic_core import from_json
+
+from services.commission.benefits.confirmation.handlers import load_confirmation_queue
+from services.commission.benefits.entitlement.payee import get_applicant_name
+from services.commission.benefits.grant_budget.calls import LatestCallDefinition
+from services.commission.contract.values import ContractOrder
+from services.commission.payments.contract.money import ContractMoney, load_money_of_listed_contracts
+from services.commission.payments.grants.projections import PAGE_SQL, TOTALS_SQL
+from services.commission.payments.grants.schemas import CallGrant, GrantStage, GrantStageTotal
+from shared.case.case import Case
+from shared.case.excerpts import load_case_excerpts
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.display_names import get_participant_title
+from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
+
+
+class CallRow(NamedTuple):
+    grant: CallGrant
+    excerpt: Case
+    answers: dict[str, str]
+
+
+async def fetch_stage_totals(work: UnitOfWork, call: LatestCallDefinition, language: Language) -> list[GrantStageTotal]:
+    found = {row["stage"]: row for row in await work.store.pool.fetch(TOTALS_SQL, *call.key)}
+    return [
+        GrantStageTotal(
+            stage=stage,
+            title=get_display_name_for_code("grants", stage, language),
+            count=found[stage]["count"] if stage in found else 0,
+            sum=f"{found[stage]['sum'] if stage in found else 0:.2f}",
+        )
+        for stage in get_args(GrantStage)
+    ]
+
+
+async def fetch_call_rows(
+    work: UnitOfWork,
+    call: LatestCallDefinition,
+    stages: Sequence[str],
+    language: Language,
+    after: str = "",
+    limit: int | None = None,
+) -> list[CallRow]:
+    rows = await work.store.pool.fetch(PAGE_SQL, *call.key, stages, after, limit)
+    excerpts = await load_case_excerpts(work, (UUID(row["subject"]) for row in rows))
+    unconfirmed = await _find_cases_with_unconfirmed_entry(work, call)
+    found = []
+    for row in rows:
+        case, facts = excerpts[UUID(row["subject"])], from_json(row["facts"])
+        parties = (get_participant_title(case.edition, party) for party in facts["unsigned_by"])
+        grant = CallGrant(
+            **facts,
+            application=case.application,
+            number=row["number"],
+            recipient=get_applicant_name(case),
+            project=case.corrected_fields.get("project.title", case.registered.project.title),
+            unsigned_by_titles=[getattr(title, language) for title in parties],
+            is_awaiting_confirmation=case.application in unconfirmed,
+        )
+        found.append(CallRow(grant, case, from_json(row["answers"])))
+    return found
+
+
+async def list_orders_to_pay(work: UnitOfWork, call: LatestCallDefinition) -> list[tuple[ContractMoney, ContractOrder]]:
+    """Return the orders without an outcome, as they are now.
+
+    A contract with an unconfirmed entry is left out, because that may be its payment or a new account.
+    """
+    rows = await work.store.pool.fetch(PAGE_SQL, *call.key, ["to-pay"], "", None)
+    unconfirmed = await _find_cases_with_unconfirmed_entry(work, call)
+    applications = [one for row in rows if (one := UUID(row["subject"])) not in unconfirmed]
+    return [
+        (money, state.order)
+        for money in await load_money_of_listed_contracts(work, applications)
+        for state in money.balance.orders.values()
+        if state.outcome is None and not money.is_withheld(state)
+    ]
+
+
+async def _find_cases_with_unconfirmed_entry(work: UnitOfWork, call: LatestCallDefinition) -> set[UUID | None]:
+    queue = await load_confirmation_queue(work, call.edition.procedure.provider.code)
+    return {entry.application for entry in queue.waiting.values()}
