@@ -1016,6 +1016,48 @@ class CallLineResponse(TypedDict):
 
 
 @final
+class GrantStageTotal(TypedDict):
+    stage: Literal["to-sign", "to-pay", "to-report", "owed", "closed"]
+    title: str
+    count: int
+    sum: str
+
+
+@final
+class CallGrant(TypedDict):
+    stage: Literal["to-sign", "to-pay", "to-report", "owed", "closed"] | Literal["undecided", "not-granted"]
+    requested: str | None
+    is_recommended: bool | None
+    points: str | None
+    granted: str | None
+    unsigned_by: list[str]
+    sign_by: str | None
+    signed_on: str | None
+    money_task: Literal["conflict", "withheld", "due", "owed"] | None
+    paid: str
+    paid_on: str | None
+    report_by: str | None
+    is_report_handed_in: bool
+    repaid: str
+    owed: str
+    is_revoked: bool
+    application: str
+    number: str
+    recipient: str
+    project: str | None
+    unsigned_by_titles: list[str]
+    is_awaiting_confirmation: bool
+
+
+@final
+class CallGrantsResponse(TypedDict):
+    stage: Literal["to-sign", "to-pay", "to-report", "owed", "closed"]
+    totals: list[GrantStageTotal]
+    items: list[CallGrant]
+    next: str | None
+
+
+@final
 class ConfirmationLineResponse(TypedDict):
     application: str
     entitlement: str | None
@@ -5179,9 +5221,11 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/commission/v1/budgets/{provider}/{year}"], /, *, provider: PathValue, year: PathValue) -> YearlyBudgetResponse: ...
         @overload
-        async def read(self, route: Literal["/api/commission/v1/calls"], /) -> list[CallMoneyResponse]: ...
+        async def read(self, route: Literal["/api/commission/v1/calls"], /, *, contracts: QueryValue = None) -> list[CallMoneyResponse]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/calls/{act}/{procedure}/{call}"], /, *, act: PathValue, procedure: PathValue, call: PathValue) -> CallLineResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/calls/{act}/{procedure}/{call}/grants"], /, *, act: PathValue, procedure: PathValue, call: PathValue, stage: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None, after: QueryValue = None) -> CallGrantsResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/confirmations/{confirmation}"], /, *, confirmation: PathValue, page: QueryValue = None) -> ConfirmationResponse: ...
         @overload
