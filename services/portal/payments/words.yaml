@@ -228,6 +228,7 @@ grants-task-due: {kk: "Шотты қайта енгізіңіз", ru: "Внес�
 grants-task-withheld: {kk: "Тапсырманы төлеуге болмайды", ru: "Поручение платить нельзя", en: "The order must not be paid"}
 grants-task-conflict: {kk: "Қазынашылық есебі жазбаға қайшы", ru: "Отчёт казначейства расходится с записью", en: "The treasury contradicts an entry"}
 grants-report-handed-in: {kk: "Есеп тексеруді күтуде", ru: "Отчёт ждёт проверки", en: "The report awaits its check"}
+grants-report-breached: {kk: "Бұзушылық басшының шешімін күтуде", ru: "Нарушение ждёт решения руководителя", en: "A breach awaits the head's decision"}
 grants-report-late: {kk: "Есептің мерзімі өтті: {0}", ru: "Отчёт просрочен, срок был {0}", en: "The report was due on {0}"}
 grants-report-by: {kk: "Есеп мерзімі: {0}", ru: "Отчёт до {0}", en: "Report by {0}"}
 grants-paid: {kk: "{0} төленді, {1}", ru: "Выплачено {0}, {1}", en: "{0} paid on {1}"}

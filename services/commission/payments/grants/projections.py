@@ -1,6 +1,6 @@
 """The read model of a call's applications, with the stage and the money of each grant."""
 
-from datetime import date
+from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any
 
@@ -17,11 +17,12 @@ from shared.case.money.payment_orders import (
     find_latest_news_of_contract_money,
     is_contract_money_on_its_way,
 )
+from shared.case.obligations.reviews import ObligationReview, list_open_reviews
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.case.successors import find_decision_cancelled_event, get_contract_sum
 from shared.contracts.payment_orders import ContractBalanceChanged, PaymentConfirmed
 from shared.kernel.projections.projection import Projection, ReadModelRows
-from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.store.event_store import EventRow
 
 CREATE_TABLE_SQL = """create table {table}(
   subject text primary key, procedure text not null, call text not null, number text not null, person uuid not null,
@@ -62,7 +63,8 @@ def build_call_application_rows(subject: str, rows: list[EventRow], context: Pro
 
 def _collect_facts(case: Case) -> CallApplicationFacts:
     money = _describe_money(case)
-    stage = _find_stage(case, money.get("owed"))
+    reviews = list_open_reviews(case)
+    stage = _find_stage(case, money.get("owed"), reviews)
     vote = case.standing_vote if is_sitting_protocol_final(case) else None
     signing = next((opened for opened in case.progress.open_steps if opened.step.kind == "sign-contract"), None)
     sign_by = case.get_step_deadline(signing.step.code) if signing else None
@@ -78,6 +80,7 @@ def _collect_facts(case: Case) -> CallApplicationFacts:
         signed_on=case.calendar.to_local_date(ended.at) if ended and _has_contract_in_force(case) else None,
         money_task=find_contract_task(case),
         **money,
+        **_describe_next_review(case, reviews),
     )
 
 
@@ -85,7 +88,7 @@ def _has_contract_in_force(case: Case) -> bool:
     return case.progress.ended is not None and case.progress.ended.outcome == "contract"
 
 
-def _find_stage(case: Case, owed: str | None) -> GrantStage | OtherStage:
+def _find_stage(case: Case, owed: str | None, reviews: Sequence[ObligationReview]) -> GrantStage | OtherStage:
     if not case.progress.ended:
         return "to-sign" if is_money_grant_in_force(case) and is_sitting_protocol_final(case) else "undecided"
     if not _has_contract_in_force(case):
@@ -94,7 +97,12 @@ def _find_stage(case: Case, owed: str | None) -> GrantStage | OtherStage:
         return "owed"
     if is_contract_money_on_its_way(case) or find_contract_task(case):
         return "to-pay"
-    return "closed"
+    return "to-report" if reviews else "closed"
+
+
+def _describe_next_review(case: Case, reviews: Sequence[ObligationReview]) -> dict[str, Any]:
+    dated = [(case.calendar.to_local_date(review.due), review.state) for review in reviews if review.due]
+    return dict(zip(("report_by", "report_state"), min(dated), strict=True)) if dated else {}
 
 
 def _describe_money(case: Case) -> dict[str, Any]:

@@ -6,6 +6,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
+from shared.case.obligations.reviews import ReviewState
 from shared.contracts.payment_orders import ContractTask
 
 GrantStage = Literal["to-sign", "to-pay", "to-report", "owed", "closed"]
@@ -17,7 +18,9 @@ class CallApplicationFacts(BaseModel):
 
     stage: GrantStage | OtherStage
     requested: str | None
-    is_recommended: bool | None = Field(description="The institute's verdict, if there is one and the caller may read it")
+    is_recommended: bool | None = Field(
+        description="The institute's verdict, if there is one and the caller may read it"
+    )
     points: str | None
     granted: str | None = Field(description="The contract's sum")
     unsigned_by: tuple[str, ...] = Field(description="The parties who can sign now. It is empty before the notice")
@@ -27,7 +30,7 @@ class CallApplicationFacts(BaseModel):
     paid: str = "0.00"
     paid_on: date | None = None
     report_by: date | None = Field(None, description="The last day for the earliest report that is not accepted")
-    is_report_handed_in: bool = False
+    report_state: ReviewState | None = None
     repaid: str = "0.00"
     owed: str = "0.00"
     is_revoked: bool = False
@@ -41,7 +44,9 @@ class CallGrant(CallApplicationFacts):
     recipient: str
     project: str | None
     unsigned_by_titles: list[str]
-    is_awaiting_confirmation: bool = Field(description="An entry about its money or account waits for a second official")
+    is_awaiting_confirmation: bool = Field(
+        description="An entry about its money or account waits for a second official"
+    )
 
 
 class GrantStageTotal(BaseModel):
