@@ -184,7 +184,7 @@ class PageFormatter:
 
         A plain string is returned unchanged.
         """
-        return str(names[self.language]) if isinstance(names, dict) else str(names)
+        return str(names.get(self.language) or names["ru"]) if isinstance(names, dict) else str(names)
 
     def role_name(self, code: str) -> str:
         return self.get_display_name_for_code("roles", code)

@@ -143,6 +143,8 @@ selection-budget: {kk: "Жылдық бюджетте қазір қалғаны:
 selection-sign: {kk: "Белгіленгендерге қол қою", ru: "Подписать отмеченные", en: "Sign the ticked cases"}
 selection-record: {kk: "Белгіленгендерді жазу", ru: "Записать отмеченные", en: "Record the ticked ones"}
 selection-confirm: {kk: "Белгіленгендерді растау", ru: "Подтвердить отмеченные", en: "Confirm the ticked ones"}
+selection-recorded: {kk: "Барлық жол орындалды: {0}", ru: "Выполнены все строки: {0}", en: "All rows are done: {0}"}
+selection-passed-on: {kk: "Екінші қызметкердің растауын күтетін жазбалар: {0}", ru: "Записи ждут подтверждения второго сотрудника: {0}", en: "Entries that now wait for a second official: {0}"}
 selection-details: {kk: "Мәліметтер", ru: "Сведения", en: "Details"}
 selection-contract: {kk: "Шартты оқу", ru: "Прочитать договор", en: "Read the contract"}
 selection-contracts: {kk: "Барлық шарт бір PDF файлда ({0})", ru: "Все договоры одним PDF ({0})", en: "All contracts as one PDF ({0})"}

@@ -32,7 +32,7 @@ async def grants_page(visit: PortalRequestContext) -> Response:
         stage=query.get("stage"),
         cursor=query.get("from"),
         limit=ROWS_PER_PAGE,
-        after=visit.after,
+        after=query.get("after") or visit.after,
     )
     batches = _list_batches(visit, calls[key]["provider"], found["items"])
     return visit.render_page(

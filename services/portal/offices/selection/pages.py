@@ -28,6 +28,7 @@ from services.portal.offices.selection.actions import (
     list_actions_shared_by_all_cases,
     list_bulk_actions_available_for_some_cases,
 )
+from services.portal.offices.selection.contract_tables import COMMON_FIELDS_BY_CONTRACT_TABLE
 from services.portal.offices.selection.fetching import fetch_selected_cases
 from services.portal.offices.selection.sending import BulkRun, build_row_fields
 from services.portal.offices.selection.signing_table import list_signing_tables
@@ -204,6 +205,9 @@ async def _render_result(run: BulkRun, errors: Mapping[str, ApiError]) -> Respon
     done = [case for case in run.cases if case["id"] not in errors]
     if first and not done and statuses == {422} and _is_about_common_input(run.action, first):
         return await show_selection_again(run.visit, run.submitted, first.details)
+    is_pending = any(line["format"] == "pending" for case in done for line in case.get("says", ()))
+    if run.action["name"] in COMMON_FIELDS_BY_CONTRACT_TABLE and done == run.action["cases"]:
+        return _return_to_list(run, is_pending)
     failed = [
         {**case, "why": await _explain_failure(run.visit, case, errors[case["id"]])}
         for case in run.cases
@@ -213,13 +217,22 @@ async def _render_result(run: BulkRun, errors: Mapping[str, ApiError]) -> Respon
         "offices/selection/result.html",
         action=run.action,
         done=done,
-        is_pending=any(line["format"] == "pending" for case in done for line in case.get("says", ())),
+        is_pending=is_pending,
         failed=[*failed, *run.action["ended"]],
         unticked=[case for case in run.action["cases"] if case not in run.cases],
         submitted=run.submitted,
         can_retry=not run.files and any(status == 429 or status >= 500 for status in statuses),
         back=_get_return_url(run.submitted),
     )
+
+
+def _return_to_list(run: BulkRun, is_pending: bool) -> Response:
+    """If every row is done, nothing is left to report, and the list shows what comes next."""
+    visit = run.visit
+    path, _, query = _get_return_url(run.submitted).partition("?")
+    message = visit.translate("selection-passed-on" if is_pending else "selection-recorded").format(len(run.cases))
+    kept = {"call": httpx.QueryParams(query).get("call", ""), "after": run.after} if path == "/grants" else {}
+    return visit.redirect_with_message(message, path, **kept)
 
 
 def _is_about_common_input(action: BulkAction, error: ApiError) -> bool:

@@ -19,14 +19,18 @@ async def build_row_fields(case: ActionCase) -> list[FormField]:
     return await build_form_fields(case.get("form", {}), fetch_no_options, f"{case['id']}.", parent_required=False)
 
 
-@dataclass(frozen=True)
+@dataclass
 class BulkRun:
-    """One submission of a bulk action's form. Each case's idempotency key follows from the form's."""
+    """One submission of a bulk action's form. Each case's idempotency key follows from the form's.
+
+    `after` is the read-your-writes token of the last command that was sent.
+    """
 
     visit: PortalRequestContext
     action: BulkAction
     submitted: SubmittedForm
     files: SubmittedForm
+    after: str = ""
 
     @property
     def cases(self) -> list[ActionCase]:
@@ -94,4 +98,5 @@ class BulkRun:
         key = f"{self.submitted.get('key', [''])[0]}:{case['id']}"
         body = common | case["fixed"] | own | signature
         encoded = encode_command_body(self.action.get("media_type", "application/json"), body)
-        await self.visit.api.send_command(self.action["method"], case["href"], key, dry_run, **encoded)
+        result = await self.visit.api.send_command(self.action["method"], case["href"], key, dry_run, **encoded)
+        self.after = result.get("after") or self.after
