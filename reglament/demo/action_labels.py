@@ -22,6 +22,7 @@ from shared.texts.texts import TrilingualText
 DEMO_USER_BY_ACTION_WITHOUT_STEP = {
     **dict.fromkeys(("withdraw", "decline", "correct-package", "bring"), "applicant"),
     "close": "head",
+    "exclude": "secretary",
     "name-experts": "institute-head",
     "conclude": EXPERT_USERNAMES[0],
     "pay-contract": "executor",

@@ -36,6 +36,7 @@ overdue: {kk: "Мерзім өтеді, ешкім ештеңе істемейд
 failed: {kk: "Іс әрі қарай жүрмеді. Қайта бастап көріңіз.", ru: "Дело дальше не пошло. Начните заново.", en: "The case could not continue. Start it again."}
 intend-refusal: {kk: "Өтініш берушіге бас тарту ниеті алдын ала хабарланады", ru: "Заявителя предупреждают, что ему собираются отказать", en: "The applicant is warned that a refusal is intended"}
 object: {kk: "Өтініш беруші қарсылық білдіреді", ru: "Заявитель возражает", en: "The applicant objects"}
+exclude: {kk: "Комиссия өтінішті конкурстан шығарады", ru: "Комиссия исключает заявление из конкурса", en: "The commission excludes the application from the competition"}
 waive-hearing: {kk: "Өтініш беруші шешімді күттірмей шығаруды сұрайды", ru: "Заявитель просит решить, не дожидаясь возражений", en: "The applicant asks for the decision without a hearing"}
 complain: {kk: "Өтініш беруші шағым береді", ru: "Заявитель подаёт жалобу", en: "The applicant complains"}
 decide-complaint: {kk: "Шағым қанағаттандырылады: шешімнің күші жойылып, өтініш қайта қаралады", ru: "Жалобу удовлетворяют: решение отменено, заявление рассматривают заново", en: "The complaint succeeds: the decision is cancelled and the application is considered again"}

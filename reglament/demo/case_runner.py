@@ -2,7 +2,6 @@
 
 import time
 from collections.abc import Iterator, Sequence
-from decimal import Decimal
 from typing import Any
 
 from reglament.client.client import Client
@@ -169,8 +168,9 @@ def _compare_optional_expectations(result: dict[str, Any], expect: ExpectedCaseR
         pairs.append(("reserved", result["reserved"], f"{expect.reserved:.2f}"))
     if expect.ranking is not None:
         rows = result["ranking"]["rows"] if result["ranking"] else ()
-        places = [(row["name"], f"{Decimal(row['points']):.2f}", row["outcome"]) for row in rows]
-        pairs.append(("ranking", places, [(p.name, f"{p.points:.2f}", p.outcome) for p in expect.ranking]))
+        places = [(row["name"], row["points"], row["outcome"]) for row in rows]
+        wanted_places = [(p.name, None if p.points is None else f"{p.points:.2f}", p.outcome) for p in expect.ranking]
+        pairs.append(("ranking", places, wanted_places))
     if expect.left is not None:
         pairs.append(("left", result["ranking"] and result["ranking"]["left"], f"{expect.left:.2f}"))
     yield from (f"{name} {actual}, expected {wanted}" for name, actual, wanted in pairs if actual != wanted)

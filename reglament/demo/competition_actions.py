@@ -45,8 +45,17 @@ class CompetitionActions:
         case, request = self.case, step_requests.close_ranking(self.case.sitting)
         if self._scored_sitting != case.sitting:
             await self._score_all_applications(None)
-        after = await case.send_command("secretary", *request)
-        ranking = await (await case.stage.get_client("secretary")).get(request.path)
+        return await self._read_ranking(await case.send_command("secretary", *request))
+
+    async def exclude_application(self, act: ScriptedCaseAction) -> str:
+        path = f"/api/commission/v1/sittings/{self.case.sitting}/items/{self.case.application}/exclusion"
+        body = {"ground": act.ground, "reasons": "Комиссия мұны іс материалдары бойынша анықтады."}
+        after = await self.case.send_command("secretary", path, body)
+        return await self._read_ranking(after) if self.ranking else after
+
+    async def _read_ranking(self, after: str) -> str:
+        case = self.case
+        ranking = await (await case.stage.get_client("secretary")).get(step_requests.close_ranking(case.sitting).path)
         names = {application: rival.name for rival, application in case.rivals.items()}
         keys = ("number", "title", "points", "place", "sum", "outcome", "ground_title")
         rows = [{"name": names.get(row["application"]), **{key: row[key] for key in keys}} for row in ranking["rows"]]

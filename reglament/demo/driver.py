@@ -174,6 +174,7 @@ class ExampleCaseDriver(ScriptedCase):
             "complain": self.complaints.file_complaint,
             "decide-complaint": self.complaints.decide_complaint,
             "score": self.competition.score_competing_applications,
+            "exclude": self.competition.exclude_application,
             "overdue": self.wait_for_escalation,
         }
 

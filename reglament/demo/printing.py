@@ -51,7 +51,8 @@ def _describe_hearing_complaint_and_ranking(hearing: dict[str, Any] | None, scri
     if ranking := script.get("ranking"):
         for row in ranking["rows"]:
             result = row["ground_title"] or row["outcome"]
-            yield f"{row['place']}. {row['points']:>6}  {row['number']}  {row['title']}, {row['sum'] or '–'}: {result}"
+            standing = f"{row['place']}. {row['points']:>6}" if row["place"] else " excluded"
+            yield f"{standing}  {row['number']}  {row['title']}, {row['sum'] or '–'}: {result}"
         if ranking["left"]:
             yield f"Left of the call's money: {ranking['left']}"
 

@@ -11,6 +11,7 @@ from reglament.examples.format import (
     BACKDATABLE_ACTIONS,
     CASE_OUTCOME_BY_ENDING_ACTION,
     COMPLAINT_OUTCOMES,
+    EXCLUDE_ACTION,
     RUNNING_CASE_OUTCOME,
     SCORE_ACTION,
     ExampleCase,
@@ -97,8 +98,9 @@ def _check_refusal_ground(
     The action may omit the ground if an earlier `intend-refusal` action has announced the refusal.
     """
     grounds = {ground.code for ground in list_refusal_grounds(procedure, _parse_time(act.at).date())}
-    is_missing = act.ground is None and act.outcome == "refused" and "intend-refusal" not in earlier
-    takes_ground = act.outcome == "refused" or act.do in ("intend-refusal", "decide", SCORE_ACTION)
+    needs_ground = act.do == EXCLUDE_ACTION or (act.outcome == "refused" and "intend-refusal" not in earlier)
+    is_missing = needs_ground and act.ground is None
+    takes_ground = act.outcome == "refused" or act.do in ("intend-refusal", "decide", SCORE_ACTION, EXCLUDE_ACTION)
     if is_missing or (takes_ground and act.ground and act.ground not in grounds and not act.refused_with):
         yield "ground", f"name the ground of the refusal, one of: {', '.join(sorted(grounds))}"
 
@@ -176,7 +178,7 @@ def _check_step_prerequisites(example_case: ExampleCase, procedure: Procedure) -
     for i, act in enumerate(example_case.acts):
         earlier = _list_accepted_actions(example_case.acts[:i])
         done, skipped = {a.do: a.outcome for a in earlier}, _find_skipped_steps(earlier, procedure)
-        kind = "decide" if act.do == SCORE_ACTION else act.do
+        kind = "decide" if act.do in (SCORE_ACTION, EXCLUDE_ACTION) else act.do
         for after in (a for step in _find_unique_step(procedure, kind) for a in step.after if not act.refused_with):
             before = procedure.steps[after.step][1]
             if before.automatic or before.code in skipped or len(_find_steps_of_kind(procedure, before.kind)) > 1:
@@ -245,7 +247,7 @@ def _check_competition_points(example_case: ExampleCase, procedure: Procedure) -
     for i, act in enumerate(example_case.acts):
         if act.points and act.do != SCORE_ACTION:
             yield RegulationFault(("acts", i, "points"), "only score takes points")
-        elif act.do == SCORE_ACTION and not scores:
+        elif act.do in (SCORE_ACTION, EXCLUDE_ACTION) and not scores:
             yield RegulationFault(("acts", i, "do"), message)
         elif act.do == SCORE_ACTION and scores and not act.refused_with:
             too_high = (

@@ -26,7 +26,8 @@ HEARING_ACTIONS = ("intend-refusal", "object", "waive-hearing")
 COMPLAINT_ACTIONS = ("complain", "decide-complaint")
 COMPLAINT_OUTCOMES = ("cancelled", "dismissed", "unconsidered")
 SCORE_ACTION = "score"
-ACTIONS_OUTSIDE_PROCEDURE_STEPS = (*HEARING_ACTIONS, *COMPLAINT_ACTIONS, SCORE_ACTION)
+EXCLUDE_ACTION = "exclude"
+ACTIONS_OUTSIDE_PROCEDURE_STEPS = (*HEARING_ACTIONS, *COMPLAINT_ACTIONS, SCORE_ACTION, EXCLUDE_ACTION)
 RUNNING_CASE_OUTCOME = "in-progress"
 """The value of `expect.outcome` for an example case that is still open when its script ends."""
 BACKDATABLE_ACTIONS = ("check", "draw-protocol", "approve-protocol")
@@ -167,7 +168,7 @@ class ExpectedPlace(RegulationModel):
     """One expected row of a ranking. `name` names a competing application, and is omitted for the example's own."""
 
     name: str | None = None
-    points: Decimal
+    points: Decimal | None = Field(None, description="Omitted for an excluded application")
     outcome: Literal["granted", "refused"]
 
 

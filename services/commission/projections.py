@@ -20,6 +20,7 @@ from shared.case.checklist import collect_checklist_answers
 from shared.case.loading import build_case
 from shared.case.money.benefit_texts import build_benefit_dropdown_label, get_benefit_amount_unit
 from shared.case.people.assignees import get_assigned_executor
+from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.case.people.representation import iter_offices_that_may_read_case
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
@@ -193,7 +194,7 @@ COMMISSION_CASES_PROJECTION = Projection(
     load_projection_context,
     project_commission_case_row,
     person_column="person",
-    fold_version=8,
+    fold_version=9,
     inputs_version=get_all_calendar_data_versions,
 )
 
@@ -207,6 +208,18 @@ async def query_commission_case_entries(
     """
     rows = await store.pool.fetch(COMMISSION_CASES_BY_APPLICATION_SQL, [str(a) for a in applications])
     return {e.application: e for e in map(_parse_commission_case_entry, rows)}
+
+
+async def query_readable_case_entries(
+    store: EventStore, applications: Iterable[UUID], caller: Caller
+) -> list[CommissionCaseEntry]:
+    """Return the rows of those applications whose sittings the caller may read, except the caller's own."""
+    return [
+        _parse_commission_case_entry(row)
+        for row in await store.pool.fetch(COMMISSION_CASES_BY_APPLICATION_SQL, [str(a) for a in applications])
+        if row["applicant"] != caller.account
+        and can_read_case_part(caller, CasePart.SITTINGS, CaseAccessScope(row["provider"]))
+    ]
 
 
 async def query_body_titles(store: EventStore, applications: Iterable[UUID], language: Language) -> dict[UUID, str]:

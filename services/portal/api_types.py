@@ -779,6 +779,15 @@ class CaseCalculation(TypedDict):
 
 
 @final
+class MeritsResponse(TypedDict):
+    recommended: bool | None
+    is_corrected: bool
+    grounds: dict[str, str]
+    requested: str | None
+    awarded: str | None
+
+
+@final
 class Tally(TypedDict):
     in_favour: int
     against: int
@@ -796,6 +805,7 @@ class VerdictResponse(TypedDict):
     tally: Tally
     points: str | None
     place: int | None
+    is_excluded: bool
     reasons: str | None
     benefit: str | None
     calculation: str | None
@@ -1712,6 +1722,8 @@ class AgendaItemResponse(TypedDict):
     checklist: ChecklistResponse | None
     conclusion: str | None
     recommended: bool | None
+    merits: MeritsResponse | None
+    is_excluded: bool
     benefit: ProposedBenefitResponse | None
     revote_reason: str | None
     referral_reason: str | None
@@ -1791,6 +1803,8 @@ class OwnPointsItemResponse(TypedDict):
     sum: str | None
     kept_from: str | None
     is_scored_here: bool
+    is_excluded: bool
+    merits: MeritsResponse
     points: dict[str, int] | None
     is_recused: bool
     can_score: bool
@@ -1822,6 +1836,8 @@ class RankingRowResponse(TypedDict):
     sum: str | None
     kept_from: str | None
     is_scored_here: bool
+    is_excluded: bool
+    merits: MeritsResponse
     sheets: dict[str, dict[str, int]]
     awaited: list[str]
     recused: list[str]
@@ -1832,6 +1848,9 @@ class RankingRowResponse(TypedDict):
     outcome: Literal["granted", "refused"] | None
     ground: str | None
     ground_title: str | None
+    exclusion_reasons: str | None
+    may_be_excluded: bool
+    position: int
 
 
 @final
@@ -5197,6 +5216,8 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/commission/v1/applications/{application}/calculations"], /, *, application: PathValue, current: QueryValue = None) -> list[CaseCalculation]: ...
         @overload
+        async def read(self, route: Literal["/api/commission/v1/applications/{application}/merits"], /, *, application: PathValue) -> MeritsResponse: ...
+        @overload
         async def read(self, route: Literal["/api/commission/v1/applications/{application}/verdict"], /, *, application: PathValue) -> VerdictResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/benefit-report"], /, *, to: QueryValue = None, provider: QueryValue = None, **reserved_words: QueryValue) -> BenefitReport: ...
@@ -5244,6 +5265,8 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/commission/v1/lists/{application}/granting"], /, *, application: PathValue) -> GrantingProgressResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/lists/{application}/unbanked"], /, *, application: PathValue, page: QueryValue = None) -> UnbankedPeopleResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/merits"], /, *, application: QueryValue = None) -> dict[str, MeritsResponse]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/new-year/{year}"], /, *, year: PathValue) -> NewYearMoney: ...
         @overload

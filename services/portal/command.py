@@ -13,6 +13,7 @@ from services.portal.api_client import CASE_HANDLING_SERVICES, ApiError, none_if
 from services.portal.api_types import AvailableCommandResponse, Problem
 from services.portal.cases.calculations import fetch_calculations
 from services.portal.cases.known_applicant import offer_known_applicant
+from services.portal.cases.merits import fetch_merits
 from services.portal.cases.receipt_time import REGISTERING_COMMANDS, ask_for_one_date
 from services.portal.cases.state import fetch_case_commands, fetch_case_state
 from services.portal.document_ids import find_document
@@ -206,7 +207,8 @@ async def _fetch_subject_of_command_form(
     """Fetch the application, sitting, service or draft that the command is about, to show next to its form."""
     params = visit.request.path_params
     if application := params.get("application") or ("sitting" in params and offer["item"]):
-        state, institute, questions = await asyncio.gather(
+        merits, state, institute, questions = await asyncio.gather(
+            fetch_merits(visit, application, offer["name"]),
             fetch_case_state(visit, application),
             fetch_institute_form_context(visit, offer["name"], application),
             fetch_questions_to_agencies(
@@ -214,7 +216,7 @@ async def _fetch_subject_of_command_form(
             ),
         )
         calculations = await fetch_calculations(visit, application, state, offer["name"])
-        shown = {"state": state, "questions": questions, "calculations": calculations}
+        shown = {"state": state, "questions": questions, "calculations": calculations, "merits": merits}
         return {**shown, "case": f"/cases/{application}", **institute}
     if "sitting" in params and offer["name"] in PROTOCOL_SIGNING_COMMANDS:
         sitting = await visit.api.read("/api/commission/v1/sittings/{sitting}", sitting=params["sitting"])

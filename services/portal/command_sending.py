@@ -57,6 +57,7 @@ REDIRECT_PATH_BY_COMMAND = {
     ),
     **dict.fromkeys(("ask-applicant", "answer-expert"), "/cases/{id}?part=messages#conversation"),
     **dict.fromkeys(("add-points", "correct-points"), "/sittings/{id}/ranking"),
+    **dict.fromkeys(("exclude-application", "reinstate-application"), "/sittings/{id}/ranking"),
     **dict.fromkeys(("turn-away", "list-missing-documents"), "/incomplete/{id}"),
     "add-note": "/cases/{id}?part=messages#notes",
     "write-inquiry": "/cases/{application}?part=papers",

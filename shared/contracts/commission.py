@@ -133,7 +133,7 @@ class ApplicationDecided(CaseFact, SensitiveModel):
 
     In a competition nobody votes, so `tally` counts only the recused. `points` is then the application's result,
     rounded to two decimals, and `place` its place in the ranking of the call with the code `call`.
-    `ground` is the legal ground of a refusal, if the body named one.
+    `ground` is the legal ground of a refusal, if the body named one. An excluded application has no points or place.
     """
 
     sitting: UUID
@@ -148,7 +148,10 @@ class ApplicationDecided(CaseFact, SensitiveModel):
 
 
 class VoteReopened(CaseFact, SensitiveModel):
-    """The commission or council will vote on this application again at the same sitting. This undoes `decide`."""
+    """The commission or council will vote on this application again at the same sitting. This undoes `decide`.
+
+    In a competition, the body has taken back the application's exclusion, and will rank it.
+    """
 
     sitting: UUID
     reason: FreeText

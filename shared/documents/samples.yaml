@@ -309,6 +309,7 @@ protocol-annex:
   proposed: null
   proposed_sum: null
   scoring: null
+  merits: {recommended: true, is_later: false, grounds: []}
   note: Өтініш беруші жобаны таныстырды, сұрақтарға жауап берді.
   votes:
     - {name: Бауыржан Әлімов, choice: for}

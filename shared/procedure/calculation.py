@@ -71,18 +71,22 @@ def describe_failed_calculation(calculator: Calculator, what: str | None, starts
 
 def find_excluded_grounds(calculator: Calculator) -> set[str]:
     """Return the grounds of refusal whose conditions are false. A formula that fails excludes nothing."""
-    benefit, excluded = None, set()
+    return {code for code, holds in check_grounds(calculator).items() if not holds}
+
+
+def check_grounds(calculator: Calculator) -> dict[str, bool]:
+    """Return whether each ground's condition holds, by code. A condition without a result is left out."""
+    benefit = None
     with suppress(*CALCULATION_FAILURES):
         benefit, _ = _select_benefit(calculator, None, None)
     period = _find_period_of_conditions(calculator, benefit, None)
+    results = {}
     for ground in calculator.procedure.refusal_grounds:
         with suppress(*CALCULATION_FAILURES):
-            if (
-                ground.when
-                and calculator.evaluate(ground.code, parse_expression(ground.when), None, period).value is False
-            ):
-                excluded.add(ground.code)
-    return excluded
+            holds = ground.when and calculator.evaluate(ground.code, parse_expression(ground.when), None, period).value
+            if isinstance(holds, bool):
+                results[ground.code] = holds
+    return results
 
 
 def check_benefit_condition(calculator: Calculator, benefit: BenefitDefinition) -> bool | Unknown:

@@ -369,6 +369,10 @@ commission:
   POST /sittings/{sitting}/points: secretary
   POST /sittings/{sitting}/items/{application}/points: body
   POST /sittings/{sitting}/items/{application}/added-points: secretary
+  POST /sittings/{sitting}/items/{application}/exclusion: secretary
+  POST /sittings/{sitting}/items/{application}/reinstatement: secretary
+  GET /applications/{application}/merits: officials member chair institute-head expert auditor
+  GET /merits: provider-officials* auditor
   POST /sittings/{sitting}/corrections/{application}/points: secretary
   GET /sittings/{sitting}/ranking: sitting-readers
   POST /sittings/{sitting}/ranking: secretary

@@ -15,6 +15,7 @@ from shared.case.case import Case
 from shared.case.disputes.complaints import CaseComplaint, is_benefit_resumption_awaited, list_complaints
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.store.event_store import EventRow
+from tests.simulation.exclusions import Exclusions
 from tests.simulation.forms import PEOPLE
 from tests.simulation.model.ledger import Fact
 from tests.simulation.model.oracle import Oracle
@@ -80,6 +81,7 @@ class Reporter:
     world: World
     oracle: Oracle = field(default_factory=Oracle)
     requests: dict[str, Fact] = field(default_factory=dict)
+    exclusions: Exclusions = field(default_factory=Exclusions)
     is_budget_cut: bool = False
     was_four_eyes_on: bool = False
     _registration: tuple[str, Json] = ("", {})
@@ -120,6 +122,7 @@ class Reporter:
 
     async def report_command(self, move: Move, offer: Json, body: Json) -> None:
         fact = self._build_fact(move, offer, body)
+        self.exclusions.note_command(move.do, fact.case, body)
         if move.do in COMMANDS_THAT_MAY_WAIT and self.was_four_eyes_on and await self._note_new_requests(fact):
             return
         match move.do:
@@ -197,6 +200,8 @@ class Reporter:
         return loaded, next(one for one in list_complaints(loaded) if str(one.registered.complaint) == key)
 
     async def _report_event(self, case: KnownCase, row: EventRow, data: Json) -> None:
+        if case.kind == "competition" and row.type in ("ApplicationScheduled", "ApplicationDecided"):
+            self.exclusions.check_event(case.name, (await self.world.load(case)).events[row.id].body)
         if row.type == "ApplicationRegistered":
             if earlier := self.world.find_case(data.get("anew_of")):
                 self.tell("register_successor", case.name, of=earlier.name, after_complaint=data["after_complaint"])

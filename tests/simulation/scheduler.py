@@ -10,6 +10,7 @@ from shared.case.disputes.complaints import list_complaints
 from shared.case.disputes.reduction import find_open_reduction_hearing
 from shared.case.disputes.revocation import find_open_revocation_hearing
 from tests.simulation.evaluation import choose_evaluation_moves
+from tests.simulation.exclusions import choose_exclusion_moves
 from tests.simulation.forms import MAX_NAMED_EXPERTS, PEOPLE, SUMS
 from tests.simulation.life_events import LifeEvents, choose_household
 from tests.simulation.moves import Move
@@ -163,6 +164,10 @@ class Scheduler:
             if choice[0].do in ("name-experts", "opine"):
                 async for detour in self._choose_experts_detours(case):
                     yield detour
+            elif case.kind == "competition":
+                competitors = [name for name, one in self.world.cases.items() if one.kind == case.kind]
+                for move in choose_exclusion_moves(self.random, choice[0].do, competitors):
+                    yield self._add_faults(move), None
 
     async def _choose_experts_detours(self, case: KnownCase) -> AsyncIterator[Choice]:
         """An examination is short and rare, so the random moves would seldom meet it."""

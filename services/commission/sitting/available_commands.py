@@ -184,7 +184,7 @@ def _offer_roll_call_correction(sitting: Sitting, members: Mapping[str, str], ti
     decided = {
         str(i.application): text_field(max_length=MAX_TEXT_CHARACTERS, title=titles[i.application])
         for i in sitting.active_agenda_items
-        if i.vote_count and not i.standing
+        if i.vote_count and not sitting.terms.competition
     }
     reasons = {"reasons": group_field(decided)} if decided else {}
     return CandidateCommand(
@@ -221,6 +221,7 @@ def _offer_discuss_and_close_vote_commands(
                 handlers.propose_benefit,
                 path_params,
                 preset_fields={"sum": None},
+                omitted_fields=("reason",),
                 choices={"what": benefit_choices},
                 schema={"what": text_field()},
                 example=DRY_RUN_BENEFIT_PLACEHOLDERS if len(benefit_choices) > 1 else {},

@@ -3,6 +3,7 @@
 from typing import Any
 
 from services.commission.sitting.conclusions import list_expert_conclusion_versions
+from services.commission.sitting.merits import collect_merit_facts
 from shared.case.case import Case
 from shared.case.reports import ReportHistory, collect_reports
 from shared.contracts.commission import ApplicationSentBack
@@ -23,6 +24,7 @@ def build_case_details_for_commission(case: Case) -> dict[str, Any]:
             _describe_findings_of_case_check(case, step, report) for step, report in collect_reports(case).items()
         ],
         "recommended": {version.digest: version.recommended for version in list_expert_conclusion_versions(case)},
+        "merits": collect_merit_facts(case).model_dump(mode="json"),
         "referral_reason": referral.reason.text if referral else None,
     }
 

@@ -87,6 +87,7 @@ class ProposeBenefit(Command):
     what: str | None = Field(None, max_length=64, examples=["hardship"])
     count: BenefitQuantity | None = None
     sum: GrantSum | None = None
+    reason: PrintedText | None = Field(None, description="Why `sum` is less than the sum requested")
 
 
 @published_as("Vote")

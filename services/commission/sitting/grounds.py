@@ -8,6 +8,7 @@ from uuid import UUID
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.case import Case
+from shared.case.competition import list_competition_refusal_grounds
 from shared.case.eligibility import list_usable_ground_titles
 from shared.case.loading import load_case
 from shared.case.policies import Policy, load_policies
@@ -33,13 +34,20 @@ async def list_refusal_ground_choices(work: UnitOfWork, case: Case, language: La
     """
     if case.procedure.scores or not does_commission_make_final_decision(case):
         return {}
+    return await list_grounds_open_to_body(work, case, language)
+
+
+async def list_grounds_open_to_body(work: UnitOfWork, case: Case, language: Language) -> dict[str, str]:
+    """Return the titles of the grounds that the case's facts allow, by code. Those that a ranking shows are left out."""
     vote = case.get_current_step("decide").code
     shown_by_vote = {
         ground.code: getattr(ground.title, language)
         for ground in case.procedure.refusal_grounds
         if ground.shown_by and ground.shown_by.step == vote and ground.shown_by.outcome != "granted"
     }
-    return shown_by_vote | await list_usable_ground_titles(work, case, language)
+    shown_by_ranking = {ground.code for ground in list_competition_refusal_grounds(case.procedure)}
+    titles = shown_by_vote | await list_usable_ground_titles(work, case, language)
+    return {code: title for code, title in titles.items() if code not in shown_by_ranking}
 
 
 def is_refusal_ground_required(case: Case, day: date) -> bool:

@@ -129,7 +129,7 @@ async def propose_benefit(
     """Record the benefit or the sum on which the commission will vote."""
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     await set_proposed_benefit_or_sum_on_item(
-        work, sitting, await load_case(work, application), command.what, command.count, command.sum
+        work, sitting, await load_case(work, application), command.what, command.count, command.sum, command.reason
     )
     work.save_aggregate(sitting)
     return str(sitting_id)

@@ -19,7 +19,13 @@ from shared.procedure.calculation import CALCULATION_FAILURES
 
 
 async def set_proposed_benefit_or_sum_on_item(
-    work: UnitOfWork, sitting: Sitting, case: Case, what: str | None, count: Decimal | None, amount: Decimal | None
+    work: UnitOfWork,
+    sitting: Sitting,
+    case: Case,
+    what: str | None,
+    count: Decimal | None,
+    amount: Decimal | None,
+    reason: str | None = None,
 ) -> None:
     """Validate a proposal and set it on the case's agenda item. The caller saves the sitting.
 
@@ -46,4 +52,5 @@ async def set_proposed_benefit_or_sum_on_item(
         raise SumAboveRequest
     require_sum_not_below_cancelled_grant(case, f"{proposed:.2f}")
     await require_sum_within_ceiling_of_case(work, case, proposed, "/sum")
-    sitting.propose_sum(case.application, f"{proposed:.2f}")
+    why_lower = sitting.as_personal_data(case.application, reason) if reason and proposed < requested else None
+    sitting.propose_sum(case.application, f"{proposed:.2f}", why_lower)

@@ -7,6 +7,7 @@ from services.commission.sitting.hearings.rules import list_objections_with_answ
 from services.commission.sitting.model.agenda import SittingAgenda
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.meeting import SittingMeeting
+from services.commission.sitting.model.scoring import SittingScoring
 from services.commission.sitting.model.signing import ProtocolSigning
 from services.commission.sitting.model.state import AgendaItem
 from services.commission.steps import build_new_or_repeated_step_completion, build_step_undo_data
@@ -58,7 +59,11 @@ def sitting_event_to_integration_events(
             return _iter_application_unscheduled_events(sitting, "no-quorum", at, work)
         case Sitting.RollCallCorrected():
             return (_build_sitting_held_event(sitting, item, work) for item in sitting.active_agenda_items if item.note)
-        case Sitting.VoteReopened(was_decided=True) | Sitting.AgendaItemSentBack():
+        case (
+            Sitting.VoteReopened(was_decided=True)
+            | SittingScoring.ApplicationReinstated(was_decided=True)
+            | Sitting.AgendaItemSentBack()
+        ):
             return [_build_step_undone_event(event, sitting, work)]
         case (
             ProtocolSigning.ProtocolDrafted()
@@ -198,7 +203,7 @@ def _build_application_decided_event(
         ),
         reasons=event.reasons,
         ground=event.ground,
-        call=sitting.competition.call if item.standing else None,
+        call=sitting.competition.call if sitting.terms.competition else None,
         points=item.standing.score.rounded if item.standing else None,
         place=item.standing.place if item.standing else None,
         gives=item.proposed if count.outcome == "granted" else None,
@@ -207,10 +212,12 @@ def _build_application_decided_event(
 
 
 def _build_step_undone_event(
-    event: Sitting.VoteReopened | Sitting.AgendaItemSentBack, sitting: Sitting, work: UnitOfWork
+    event: Sitting.VoteReopened | SittingScoring.ApplicationReinstated | Sitting.AgendaItemSentBack,
+    sitting: Sitting,
+    work: UnitOfWork,
 ) -> tuple[str, PublicFact]:
     case, at = get_loaded_case(work, event.application), event.at
-    if isinstance(event, Sitting.VoteReopened):
+    if not isinstance(event, Sitting.AgendaItemSentBack):
         step = build_step_undo_data(case, "decide", at)
         return case.subject, VoteReopened(happened_at=at, step=step, sitting=sitting.sitting, reason=event.reason)
     step = build_step_undo_data(case, "convene", at)

@@ -11,6 +11,7 @@ from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBody, DecidingBodyMembership
 from services.commission.projections import CommissionCaseEntry, query_body_titles, query_commission_case_entries
 from services.commission.sitting.conclusions import list_expert_conclusion_versions
+from services.commission.sitting.merits import MeritsResponse, calculate_merits
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.protocol_text import build_protocol_content, build_protocol_json_to_sign
 from services.commission.sitting.model.state import AgendaItem
@@ -122,6 +123,8 @@ class AgendaItemResponse(BaseModel):
     checklist: ChecklistResponse | None = Field(None, description="Only if the check's questions were answered")
     conclusion: str | None = Field(description="The digest of the experts' conclusion that the members saw")
     recommended: bool | None = Field(description="Whether that conclusion recommends support")
+    merits: MeritsResponse | None = Field(None, description="With the verdict of the latest conclusion")
+    is_excluded: bool = Field(description="Whether the body has excluded it from the competition, on `ground`")
     benefit: ProposedBenefitResponse | None
     revote_reason: str | None = Field(description="Why the vote was last reopened")
     referral_reason: PersonalText = Field(description="Why the application was last sent back to the body")
@@ -238,7 +241,9 @@ async def load_sitting_response(
     day = sitting.to_local_date(sitting.starts_at)
     index_by_act = await load_monthly_calculation_index_by_act(work, acts, day)
     response = build_sitting_response(sitting, body, cases, language, index_by_act)
+    merits = await calculate_merits(work, (case.summary for case in cases.values()), language)
     for item in response.items:
+        item.merits = merits.get(item.application)
         if item.benefit and cases[item.application].summary["gives"][item.benefit.what]["unit"] == "calculated":
             case, proposed = await load_case(work, item.application), sitting.items[item.application].proposed
             if texts := await describe_calculated_proposal(work, case, proposed, day):
@@ -392,6 +397,7 @@ def _build_agenda_item_response(
         conclusion=item.conclusion,
         recommended=summary.get("recommended", {}).get(item.conclusion),
         benefit=_build_proposed_benefit_response(item, summary, index_by_act),
+        is_excluded=item.is_excluded,
         revote_reason=item.revote_reason,
         referral_reason=summary.get("referral_reason"),
         sent_back=item.is_sent_back,

@@ -19,10 +19,12 @@ async def offer_commands_to_propose_grant_sum(
     """Return the actions with which the secretary proposes how much money to grant.
 
     There is one for each agenda item that requests a sum, has been discussed and has no votes yet. In a competition,
-    the roll call is enough and no discussion is needed.
+    the roll call is enough and no discussion is needed. Its form asks why, because nobody types a ranking's reasons.
     """
     discussed = [item for item in items if item.note or (sitting.terms.competition and sitting.roll)]
-    open_items = [item for item in discussed if not (item.votes or item.vote_count or item.removal_reason)]
+    open_items = [
+        item for item in discussed if not (item.votes or item.vote_count or item.removal_reason or item.is_excluded)
+    ]
     offers = []
     for item, case in zip(open_items, await load_cases(work, [i.application for i in open_items]), strict=True):
         if not case.procedure.awards_sum or case.is_erased:
@@ -37,6 +39,8 @@ async def offer_commands_to_propose_grant_sum(
                 {"sitting": sitting.sitting, "application": item.application},
                 preset_fields={"what": None, "count": None},
                 schema={"sum": text_field(default=item.sum or case.requested_amount)},
+                required_fields=("reason",) if sitting.terms.competition else (),
+                omitted_fields=() if sitting.terms.competition else ("reason",),
                 example={"sum": "1"},
                 example_refusals=(LessThanBefore,),
                 item=str(item.application),

@@ -1,7 +1,8 @@
 """Sittings, their competitions and their protocols."""
 
-from services.commission.sitting import api, convening, handlers
+from services.commission.sitting import api, convening, handlers, merits_api
 from services.commission.sitting.competition import api as competition_api
+from services.commission.sitting.competition import exclusion
 from services.commission.sitting.competition import handlers as competition_handlers
 from services.commission.sitting.hearings import api as hearings_api
 from services.commission.sitting.hearings import handlers as hearings_handlers
@@ -22,6 +23,8 @@ AREA = Area(
         api.router,
         competition_api.router,
         competition_handlers.router,
+        exclusion.router,
+        merits_api.router,
         hearings_api.router,
         hearings_handlers.router,
         protocol_api.router,

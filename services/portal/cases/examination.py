@@ -33,7 +33,7 @@ async def fetch_case_expertise(
     if not may_be_concluded:
         return CaseExpertise(await fetch_examination(visit, application) if visit.works_at_institute else None, [])
     return CaseExpertise(
-        *await asyncio.gather(fetch_examination(visit, application), _fetch_conclusions(visit, application))
+        *await asyncio.gather(fetch_examination(visit, application), fetch_conclusions(visit, application))
     )
 
 
@@ -49,7 +49,7 @@ async def add_details_to_conclusions(
     visit: PortalRequestContext, application: str, versions: Sequence[ExpertConclusionVersionResponse]
 ) -> list[dict[str, object]]:
     """Add criteria and documents, as `details`, to the versions that a sitting knows. A vote goes on if expertise is down."""
-    found = await none_if_service_down(_fetch_conclusions(visit, application)) if versions else None
+    found = await none_if_service_down(fetch_conclusions(visit, application)) if versions else None
     details_by_digest = {conclusion["digest"]: conclusion for conclusion in found or ()}
     return [{**version, "details": details_by_digest.get(version["digest"])} for version in versions]
 
@@ -57,12 +57,12 @@ async def add_details_to_conclusions(
 async def download_conclusion(visit: PortalRequestContext) -> Response:
     """Return a version of the conclusion as this user may read it: signed, or as a copy without names."""
     params = visit.request.path_params
-    for conclusion in await _fetch_conclusions(visit, str(params["application"])):
+    for conclusion in await fetch_conclusions(visit, str(params["application"])):
         if conclusion["position"] == params["position"]:
             return await visit.proxy_file_download(conclusion["href"])
     raise ApiError(404, {})
 
 
-async def _fetch_conclusions(visit: PortalRequestContext, application: PathValue) -> Sequence[CaseConclusionResponse]:
+async def fetch_conclusions(visit: PortalRequestContext, application: PathValue) -> Sequence[CaseConclusionResponse]:
     conclusions = visit.api.read("/api/expertise/v1/applications/{application}/conclusions", application=application)
     return await none_if_forbidden_or_not_found(conclusions) or []

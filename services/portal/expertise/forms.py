@@ -27,13 +27,17 @@ async def fetch_institute_form_context(
     visit: PortalRequestContext, command: str, application: str
 ) -> dict[str, object]:
     if command in STAFFING_COMMANDS:
-        return {"workloads": (await visit.api.read("/api/intake/v1/register/examinations/counts"))["experts"]}
+        return await fetch_workloads(visit)
     if command not in FINDINGS_COMMANDS:
         return {}
     examination, conversation = await asyncio.gather(
         fetch_examination(visit, application), fetch_conversation(visit, application)
     )
     return {"examination": examination, "conversation": conversation, "draft_kind": DRAFT_KIND_BY_COMMAND.get(command)}
+
+
+async def fetch_workloads(visit: PortalRequestContext) -> dict[str, object]:
+    return {"workloads": (await visit.api.read("/api/intake/v1/register/examinations/counts"))["experts"]}
 
 
 async def is_draft_unchanged(visit: PortalRequestContext, command: str, submitted: SubmittedForm) -> bool:

@@ -170,6 +170,10 @@ selection-empty: {kk: "Бірде-бір іс таңдалмаған", ru: "Не
 selection-empty-how: {kk: "Тізімде керек істерді белгілеңіз.", ru: "Отметьте нужные дела в списке.", en: "Tick the cases in the list."}
 selection-too-many: {kk: "Тым көп іс таңдалған", ru: "Выбрано слишком много дел", en: "Too many cases are selected"}
 selection-too-many-how: {kk: "Бір ретте ең көбі {0} іс таңдауға болады.", ru: "За один раз можно выбрать не больше {0} дел.", en: "You can select at most {0} cases at a time."}
+selection-grounds-hold:
+  kk: "Бас тартуға негізі бар істер: {0}. Олар тізімде белгіленген."
+  ru: "Дел с основанием для отказа: {0}. Они отмечены в списке."
+  en: "Cases in which a ground of refusal holds: {0}. They are marked in the list."
 selection-unreadable:
   kk: "Белгіленген {0} іс сізге енді қолжетімсіз, сондықтан тізімге кірмеді."
   ru: "{0} отмеченное дело вам больше недоступно и в список не вошло.|{0} отмеченных дела вам больше недоступны и в список не вошли.|{0} отмеченных дел вам больше недоступны и в список не вошли."

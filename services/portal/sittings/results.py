@@ -16,6 +16,7 @@ from services.portal.sittings.table_form import (
     ResultsRequest,
     SittingResultsInput,
     expand_to_individual_member_votes,
+    list_applications_cut_without_reasons,
     list_applications_refused_without_ground,
     replace_row_numbers_in_errors,
 )
@@ -72,6 +73,10 @@ async def _render_results_preview(visit: PortalRequestContext, sitting_id: str, 
     errors += [
         _build_row_error(visit, row, "ground", "ground-not-chosen")
         for row in list_applications_refused_without_ground(request, preview)
+    ]
+    errors += [
+        _build_row_error(visit, row, "reasons", "cut-not-explained")
+        for row in list_applications_cut_without_reasons(request, preview)
     ]
     if errors:
         return await render_sitting(visit, sitting_id, typed, {"errors": errors}, 422)

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
+from decimal import Decimal
 from typing import Required, TypedDict
 
 from services.portal.api_types import AgendaItemResponse, BenefitOption, Problem, SittingResponse, SittingTableResponse
@@ -166,6 +167,13 @@ def list_applications_refused_without_ground(request: ResultsRequest, preview: S
         for application in refused
         if application in submitted and preview["rows"][application]["needs_ground"]
     ]
+
+
+def list_applications_cut_without_reasons(request: ResultsRequest, preview: SittingTableResponse) -> list[str]:
+    """Return the applications that would get less than they asked for, with only the standard reasons."""
+    unexplained = {row["application"] for row in request["items"] if not row.get("reasons")}
+    granted = (i for i in preview["sitting"]["items"] if i["state"] == "granted" and i["application"] in unexplained)
+    return [i["application"] for i in granted if Decimal(i["sum"] or 0) < Decimal(i["amount"] or 0)]
 
 
 def expand_to_individual_member_votes(request: ResultsRequest, previewed_sitting: SittingResponse) -> ResultsRequest:

@@ -82,6 +82,11 @@ vote-not-chosen-how:
   ru: Отметьте итог голосования или очистите строку.
   en: Mark the vote, or empty the row.
 ground-of-refusal: {kk: "Бас тарту негізі", ru: "Основание отказа", en: "Ground for refusal"}
+cut-not-explained: {kk: "Сома сұралғаннан аз", ru: "Сумма меньше запрошенной", en: "The sum is lower than requested"}
+cut-not-explained-how:
+  kk: Комиссияның оны неге азайтқанын негіздемеге жазыңыз. Мұны өтініш беруші оқиды.
+  ru: Напишите в обосновании, почему комиссия её уменьшила. Это прочтёт заявитель.
+  en: Say in the reasons why the commission has lowered it. The applicant reads them.
 ground-not-chosen: {kk: "Бас тарту негізі таңдалмаған", ru: "Не выбрано основание отказа", en: "No ground for the refusal is chosen"}
 ground-not-chosen-how:
   kk: Заң бойынша бас тартудың негізі көрсетілуге тиіс. Оны тізімнен таңдаңыз.
@@ -262,6 +267,22 @@ ranking-points: {kk: "Балы", ru: "Баллы", en: "Points"}
 ranking-sum: {kk: "Сомасы", ru: "Сумма", en: "Sum"}
 ranking-outcome: {kk: "Нәтижесі", ru: "Итог", en: "Outcome"}
 ranked-granted: {kk: "Өтеді", ru: "Проходит", en: "Wins"}
+ranked-excluded: {kk: "Конкурстан шығарылды", ru: "Исключено", en: "Excluded"}
+exclude-application: {kk: "Конкурстан шығару", ru: "Исключить из конкурса", en: "Exclude from the competition"}
+reinstate-application: {kk: "Конкурсқа қайтару", ru: "Вернуть в конкурс", en: "Return to the competition"}
+excluded-needs-no-points:
+  kk: Өтініш конкурстан шығарылған, оған балл қажет емес.
+  ru: Заявление исключено из конкурса, баллы ему не нужны.
+  en: The application is excluded from the competition, and needs no points.
+merits-recommended: {kk: "Сараптама қолдауды ұсынады", ru: "Экспертиза рекомендует", en: "The experts recommend support"}
+merits-not-recommended: {kk: "Сараптама қолдауды ұсынбайды", ru: "Экспертиза не рекомендует", en: "The experts advise against"}
+merits-wins-against-advice:
+  kk: Сараптама ұсынбаса да, қолдау алады
+  ru: Получает поддержку, хотя экспертиза не рекомендует
+  en: It gets support, although the experts advise against
+merits-corrected: {kk: "қорытынды түзетілген", ru: "заключение исправлено", en: "corrected conclusion"}
+merits-ground: {kk: "Бас тартуға негіз бар: {0}", ru: "Есть основание для отказа: {0}", en: "A ground of refusal holds: {0}"}
+merits-awarded: {kk: "Бөлінгені {0}", ru: "Выделено {0}", en: "{0} granted"}
 ranked-refused: {kk: "Өтпейді", ru: "Не проходит", en: "Does not win"}
 points-and-place: {kk: "{0} балл, {1}-орын", ru: "Баллы: {0}, место: {1}", en: "{0} points, place {1}"}
 no-points-yet: {kk: "Әзірге балл жоқ", ru: "Баллов пока нет", en: "No points yet"}

@@ -4,6 +4,11 @@
 
 #align(right, both([№ #said.number хаттамаға #(said.place_in_agenda)-қосымша], [Приложение #said.place_in_agenda к протоколу № #said.number]))
 #titled([№ #said.application #claim.object-kk қарау], [Рассмотрение #claim.of-ru])
+#let merits = said.at("merits", default: (recommended: none, grounds: ()))
+#let verdict = if merits.recommended != none {
+  if merits.recommended { both([Қолдау ұсынылды], [Рекомендовано поддержать]) } else { strong(both([Қолдау ұсынылмады], [Поддерживать не рекомендовано])) }
+  if merits.is_later [\ #both([Бұл қорытынды талқылаудан кейін түсті.], [Это заключение поступило после обсуждения.])]
+}
 #values(
   (both([Күн тәртібіндегі нөмірі], [Номер в повестке]), str(said.position)),
   (both([Өтініш беруші], [Заявитель]), [#said.applicant.name, #said.applicant.number.kk]),
@@ -12,6 +17,9 @@
   ..(if said.proposed_sum != none { ((if said.decision == "granted" { both([Бөлінген сома], [Выделенная сумма]) } else { both([Ұсынылған сома], [Предложенная сумма]) }, pair(said.proposed_sum)),) }),
   ..(if said.proposed != none { ((both([Ұсынылған көмек], [Предложенная помощь]), pair(said.proposed)),) }),
   ..(if said.proposed != none and said.total != none { ((both([Барлығы, теңге], [Всего, тенге]), said.total),) }),
+  ..(if "sum_reason" in said { ((both([Сома неге азайтылды], [Почему сумма уменьшена]), said.sum_reason),) }),
+  ..(if verdict != none { ((both([Сараптама қорытындысы], [Заключение экспертизы]), verdict),) }),
+  ..merits.grounds.map(ground => (both([Есеп бойынша бас тарту негізі], [Основание для отказа по расчёту]), strong(pair(ground)))),
 )
 
 #if said.note != none {
@@ -26,6 +34,10 @@
     columns-of(([№], []), ([Аты-жөні], [Имя, фамилия]), ([Дауысы], [Голос])),
     ..numbered(said.votes.map(v => (v.name, pair(choices.at(v.choice))))))
   #both([Жақтап – #said.count.at(0), қарсы – #said.count.at(1), қалыс қалды – #said.count.at(2)], [За – #said.count.at(0), против – #said.count.at(1), воздержались – #said.count.at(2)])
+] else if "is_excluded" in scoring [
+  #part([Конкурстан шығару], [Исключение из конкурса])
+  #both([Өтінішке балл есептелмейді және орын берілмейді.], [Баллы по заявлению не учитываются, и место ему не присваивается.])
+  #if scoring.recused.len() > 0 [#parbreak() #choices.recused.kk · #ru(choices.recused.ru): #scoring.recused.join(", ")]
 ] else [
   #part([Бағалау], [Оценка])
   #if scoring.sheets.len() > 0 {
@@ -53,6 +65,9 @@
 #block(breakable: false)[
   #part([Шешім], [Решение])
   #text(size: 12pt, strong(pair(decisions.at(said.decision))))
+  #if said.decision == "granted" and merits.recommended == false {
+    block(stroke: 0.8pt, inset: 3mm, width: 100%, both([Шешім сараптама қорытындысымен сәйкес келмейді.], [Решение расходится с заключением экспертизы.]))
+  }
   #if "ground" in said {
     v(0.6em)
     caption([Негізі], [Основание])

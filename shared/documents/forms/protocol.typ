@@ -70,6 +70,7 @@
       str(r.place), [#r.number #if r.lot != none [\ Лот: #r.lot]], r.points,
       par(justify: false)[
         #strong[#decisions.at(r.decision).kk · #ru(decisions.at(r.decision).ru)]
+        #if "is_excluded" in r [\ Конкурстан шығарылды · #ru[Исключено из конкурса]]
         #if r.sum != none [\ #r.sum теңге · #ru[тенге]]
         #if r.ground != none [\ #pair(r.ground)]
       ],

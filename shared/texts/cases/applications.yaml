@@ -12,7 +12,7 @@ commands:
         title: {kk: "Сенімхат қай күнге дейін жарамды", ru: "Последний день доверенности", en: "Last day of the power of attorney"}
         hint: {kk: "Бос болса, өкіл тек кеңседе әрекет етеді", ru: "Если не указан, представитель действует только в канцелярии", en: "If left empty, the representative can act only at the counter"}
   admit:
-    evidence: [agency-answers]
+    evidence: [merits, agency-answers]
     title: {kk: "Қарауға жіберу", ru: "Допустить к рассмотрению", en: "Admit for consideration"}
     effect:
       kk: Құжаттар тексерілді деп саналады, өтініш әрі қарай қаралады. Өтініш беруші мұны кабинетінен көреді.

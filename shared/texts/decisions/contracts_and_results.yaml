@@ -1,5 +1,6 @@
 commands:
   sign-contract:
+    evidence: [merits]
     title: {kk: "Шартқа қол қою", ru: "Подписать договор", en: "Sign the contract"}
     effect:
       kk: Барлық тарап қол қойған соң шарт күшіне енеді.
@@ -33,6 +34,7 @@ commands:
       en: The case ends without a contract, and the applicant is told why.
     done: {kk: "Іс шартсыз жабылды", ru: "Дело закрыто без договора", en: "The case is closed without a contract"}
   sign-result:
+    evidence: [merits]
     title: {kk: "Нәтижеге қол қою", ru: "Подписать результат", en: "Sign the result"}
     effect:
       kk: Құжаттарда сіздің қолыңыз тұрады, енді оларды тіркеуге болады.

@@ -1,6 +1,6 @@
 commands:
   grant-service:
-    evidence: [current-calculation, agency-answers]
+    evidence: [merits, current-calculation, agency-answers]
     rare: [in_kind]
     title: {kk: "Қызмет көрсету туралы шешім қабылдау", ru: "Принять положительное решение", en: "Grant the service"}
     effect:
@@ -17,7 +17,7 @@ commands:
         hint: {kk: "Сома шешім қабылданған күнгі АЕК бойынша есептеледі", ru: "Сумма считается по МРП на день решения", en: "The sum uses the MCI of the day of the decision"}
       replies: {title: {kk: "Қарсылықтарға жауаптар (сома есептен аз болса)", ru: "Ответы на возражения (если сумма меньше расчётной)", en: "Answers to the objections (if the sum is below the calculation)"}}
   grant-instead:
-    evidence: [current-calculation]
+    evidence: [merits, current-calculation]
     rare: [in_kind]
     title: {kk: "Шешімді түзету: қызмет көрсету", ru: "Исправить решение: оказать услугу", en: "Correct the decision: grant"}
     effect: &instead
@@ -32,7 +32,7 @@ commands:
     effect: *instead
     done: {kk: "Шешім бас тартуға өзгертілді", ru: "Решение исправлено на отказ", en: "The decision is corrected to a refusal"}
   refuse-service:
-    evidence: [current-calculation, agency-answers]
+    evidence: [merits, current-calculation, agency-answers]
     title: {kk: "Қызмет көрсетуден бас тарту", ru: "Отказать в оказании услуги", en: "Refuse the service"}
     effect:
       kk: Негізі мен сіздің түсіндірмеңіз жазылған дәлелді жауап жасалады. Енді өтініш берушіге хабарлау қалады.
@@ -40,7 +40,7 @@ commands:
       en: The refusal is issued with its ground and your explanation. The applicant must then be notified.
     done: {kk: "Бас тарту туралы шешім қабылданды", ru: "Решение об отказе принято", en: "The service is refused"}
   grant-departing:
-    evidence: [current-calculation]
+    evidence: [merits, current-calculation]
     rare: [in_kind]
     title: {kk: "Есептен ауытқып тағайындау", ru: "Назначить, отступив от расчёта", en: "Grant, departing from the calculation"}
     effect:

@@ -5,3 +5,6 @@ recusal: {kk: отырыста мәлімделді, ru: заявлен на з�
 nothing-proposed: {kk: ұсынылмады, ru: не предлагалась, en: none was proposed}
 in-tenge: {kk: "{what} ({sum} теңге)", ru: "{what} ({sum} тенге)", en: "{what} ({sum} tenge)"}
 dissent: {kk: Ерекше пікірі хаттаманың сканына қоса берілген., ru: Особое мнение приложено к скану протокола., en: "The dissenting opinion is attached to the protocol's scan."}
+# The secretary's own words follow each of these.
+excluded: {kk: Өтініш конкурстан шығарылды., ru: Заявление исключено из конкурса., en: The application is excluded from the competition.}
+lowered: {kk: "Сома азайтылды. Себебі:", ru: "Сумма уменьшена. Причина:", en: "The sum is lowered. The reason:"}

@@ -1,5 +1,6 @@
 commands:
   score:
+    evidence: [merits]
     title: {kk: "Балл қою", ru: "Выставить баллы", en: "Give points"}
     effect:
       kk: Қорытынды шығарылғанша балдарыңызды тек хатшы көреді. Оған дейін оларды өзгертуге болады.
@@ -17,6 +18,28 @@ commands:
       silent:
         title: {kk: "Бағалаудан қалыс қалғандар", ru: "Воздержались от оценки", en: "Abstaining from scoring"}
         hint: {kk: "Олар қойып үлгерген балдар есепке алынады", ru: "Баллы, которые они уже выставили, учитываются", en: "The points that they have already given count"}
+  exclude-application:
+    evidence: [merits]
+    title: {kk: "Конкурстан шығару", ru: "Исключить из конкурса", en: "Exclude from the competition"}
+    effect:
+      kk: Комиссияның шешімін жазыңыз. Өтініш орын алмайды, қаражат келесілерге өтеді. Қорытынды шығарылғанда оған осы негіз бойынша бас тартылады. Қорытынды шығарылып қойса, конкурс бірден қайта сараланады, ал хаттамадағы қолдардың күші жойылады.
+      ru: Запишите решение комиссии. Заявление не займёт места, и средства перейдут следующим. При подведении итогов ему откажут по этому основанию. Если итоги уже подведены, конкурс сразу пересчитается, а подписи под протоколом утратят силу.
+      en: Record the commission's decision. The application takes no place, and the money goes to the next. Closing the ranking refuses it on this ground. A closed ranking is calculated again at once, and the protocol's signatures become void.
+    done: {kk: "Өтініш конкурстан шығарылды", ru: "Заявление исключено из конкурса", en: "The application is excluded"}
+    fields:
+      reasons:
+        title: {kk: "Комиссия нені анықтады", ru: "Что установила комиссия", en: "What the commission has found"}
+        hint: {kk: "Мұны өтініш беруші оқиды. Сарапшыларды атамаңыз.", ru: "Это прочтёт заявитель. Не называйте экспертов.", en: "The applicant reads this. Do not name the experts."}
+  reinstate-application:
+    evidence: [merits]
+    title: {kk: "Конкурсқа қайтару", ru: "Вернуть в конкурс", en: "Return to the competition"}
+    effect:
+      kk: Өтініш бұрынғы балдарымен қайта қатысады, ал жарияланған бас тартудың күші жойылады. Мүшелер жетпейтін балдарды қойған соң, қорытындыны шығарыңыз. Хаттамадағы қолдардың күші жойылады.
+      ru: Заявление снова участвует с прежними баллами, а объявленный отказ отпадает. Когда члены комиссии выставят недостающие баллы, подведите итоги. Подписи под протоколом утратят силу.
+      en: The application competes again with its points, and an announced refusal lapses. Close the ranking once the members have given any missing points. The protocol's signatures become void.
+    done: {kk: "Өтініш конкурсқа қайтарылды", ru: "Заявление возвращено в конкурс", en: "The application competes again"}
+    fields:
+      reason: {title: {kk: "Неге қайтарылады", ru: "Почему оно возвращается", en: "Why it returns"}}
   add-points:
     title: {kk: "Қосымша балл қосу", ru: "Добавить дополнительные баллы", en: "Add prescribed points"}
     effect:
@@ -30,6 +53,7 @@ commands:
         hint: {kk: "Бұрын қосылғанын алып тастау үшін 0 енгізіңіз", ru: "Введите 0, чтобы убрать добавленные ранее", en: "Enter 0 to remove those added earlier"}
       reason: {title: {kk: "Қай ереже бойынша және не үшін", ru: "По какому правилу и за что", en: "Under which rule, and for what"}}
   correct-points:
+    evidence: [merits]
     title: {kk: "Жазылған балды түзету", ru: "Исправить записанные баллы", en: "Correct recorded points"}
     effect:
       kk: Қорытынды шығарылған болса, бүкіл конкурс қайта сараланады, ал хаттама қайта ресімделіп, оған қайта қол қойылады.
@@ -70,6 +94,26 @@ problems:
     title: {kk: "Конкурстың барлық өтініші күн тәртібінде емес", ru: "Не все заявления конкурса в повестке", en: "Not all applications of the call are on the agenda"}
     detail: {kk: "Қарауға жіберілген, бірақ күн тәртібінде жоқ: {admitted}. Әлі тексерілуде: {coming}.", ru: "Допущены, но не включены в повестку: {admitted}. Ещё проверяются: {coming}.", en: "Admitted, but not on the agenda: {admitted}. Still being checked: {coming}."}
     fix: {kk: "Тексеру аяқталғанша күтіңіз. Отырысты шақырған қызметкер қарауға жіберілген өтініштерді күн тәртібіне отырыс кезінде де қоса алады.", ru: "Дождитесь окончания проверки. Сотрудник, созвавший заседание, может включить допущенные заявления в повестку и во время заседания.", en: "Wait until all are checked. The official who convenes the sitting can add the admitted ones even while it is under way."}
+  excluded-from-competition:
+    title: {kk: "Өтініш конкурстан шығарылған", ru: "Заявление исключено из конкурса", en: "The application is excluded from the competition"}
+    fix: {kk: "Оған балл қажет емес. Хатшы оны конкурсқа қайтара алады.", ru: "Баллы ему не нужны. Вернуть его в конкурс может секретарь.", en: "It needs no points. The secretary can return it to the competition."}
+  not-a-ground-for-exclusion:
+    title: {kk: "Бұл негіз тек балдардан шығады", ru: "Это основание следует только из баллов", en: "Only the points can show this ground"}
+    fix: {kk: "Өтініштің қатыса алмайтын негізін таңдаңыз.", ru: "Выберите основание, по которому заявление не может участвовать.", en: "Choose the ground on which the application may not compete."}
+  winner-is-ineligible:
+    title: {kk: "Бас тартуға негізі бар өтініш жеңіп тұр", ru: "Побеждает заявление, по которому есть основание для отказа", en: "An application would win although a ground of refusal holds"}
+    detail: {kk: "{number} ісі: {grounds}.", ru: "Дело {number}: {grounds}.", en: "Case {number}: {grounds}."}
+    fix:
+      kk: Алдымен хатшы комиссияның шешімі бойынша осы өтініштің жолындағы «Конкурстан шығару» сілтемесін басады.
+      ru: Сначала секретарь по решению комиссии нажимает «Исключить из конкурса» в строке этого заявления.
+      en: On the commission's decision, the secretary first presses "Exclude from the competition" in that application's row.
+  exclusion-refuted:
+    title: {kk: "Конкурстан шығару негізі енді расталмайды", ru: "Основание исключения больше не подтверждается", en: "The ground of an exclusion no longer holds"}
+    detail: {kk: "{number} ісі бойынша есеп өзгерді.", ru: "Расчёт по делу {number} изменился.", en: "The calculation of case {number} has changed."}
+    fix:
+      kk: Хатшы осы өтініштің жолындағы «Конкурсқа қайтару» сілтемесін басады.
+      ru: Секретарь нажимает «Вернуть в конкурс» в строке этого заявления.
+      en: The secretary presses "Return to the competition" in that application's row.
   points-missing:
     title: {kk: "Қатысушылардың бәрі балл қойған жоқ", ru: "Не все присутствующие выставили баллы", en: "Not all of those present have given points"}
     detail: {kk: "Балдары толық емес өтініштер: {numbers}.", ru: "Не хватает баллов по заявлениям: {numbers}.", en: "Points are missing for: {numbers}."}

@@ -21,6 +21,7 @@ commands:
       en: The members vote on this. It can't be changed once somebody has voted.
     done: {kk: "Ұсыныс жазылды", ru: "Предложение записано", en: "The proposal is recorded"}
   vote:
+    evidence: [merits]
     title: {kk: "Дауыс беру", ru: "Проголосовать", en: "Vote"}
     effect:
       kk: Дауыс беру ашық, дауысты кейін өзгертуге болмайды.
@@ -35,6 +36,7 @@ commands:
       en: You don't vote on this item, and the reason goes into the protocol.
     done: {kk: "Бұл мәселе бойынша дауыс бермейсіз", ru: "Самоотвод записан", en: "Your recusal is recorded"}
   close-vote:
+    evidence: [merits]
     title: {kk: "Дауыс беру қорытындысын шығару", ru: "Подвести итог голосования", en: "Close the vote"}
     effect:
       kk: Дауыстар саналып, шешім жазылады.
@@ -60,6 +62,7 @@ commands:
       reasons:
         title: {kk: "Шешім өзгерсе, жаңа түсіндірме", ru: "Новое объяснение, если решение изменится", en: "New explanation, if the decision changes"}
   propose-sum:
+    evidence: [merits]
     title: {kk: "Азырақ сома ұсыну", ru: "Предложить меньшую сумму", en: "Propose a lower sum"}
     effect:
       kk: Мүшелер осы сомаға дауыс береді, шартта да осы сома көрсетіледі. Басқа сома ұсынылмаса, сұралған сома толық беріледі.
@@ -67,6 +70,9 @@ commands:
       en: The members vote on this sum, and the contract states it. Without a proposal, they vote on the whole sum requested.
     done: {kk: "Ұсынылған сома жазылды", ru: "Предложенная сумма записана", en: "The proposed sum is recorded"}
     fields:
+      reason:
+        title: {kk: "Сома неге азайтылды", ru: "Почему сумма уменьшена", en: "Why the sum is lower"}
+        hint: {kk: "Мұны өтініш беруші шешімнен оқиды.", ru: "Заявитель прочтёт это в решении.", en: "The applicant reads this in the decision."}
       requested: {title: {kk: "Сұралғаны", ru: "Запрошено", en: "Requested"}, format: money}
       available: {title: {kk: "Жылдық бюджетте бос қалғаны", ru: "Свободно в бюджете года", en: "Free in the year's budget"}, format: money}
 

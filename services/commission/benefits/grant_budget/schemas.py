@@ -19,6 +19,7 @@ class VerdictResponse(BaseModel):
     tally: Tally
     points: str | None = Field(description="In a competition, where nobody votes")
     place: int | None
+    is_excluded: bool = Field(description="Whether the body excluded it from a competition")
     reasons: str | None
     benefit: str | None = Field(description="The benefit that the members support, in words")
     calculation: str | None = Field(description="How the benefit's sum follows from the MCI")

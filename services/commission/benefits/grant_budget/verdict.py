@@ -38,6 +38,7 @@ async def build_verdict_response(work: UnitOfWork, case: Case, language: Languag
             "tally": vote.tally,
             "points": vote.points,
             "place": vote.place,
+            "is_excluded": bool(vote.call) and vote.place is None,
             "reasons": vote.reasons.text,
             "is_final": is_sitting_protocol_final(case),
             **values,

@@ -4,14 +4,21 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 from uuid import UUID
 
-from services.commission.sitting.competition import handlers
+from services.commission.benefits.entitlement.refusals import AnswersMissing, InsufficientBudget
+from services.commission.sitting.competition import exclusion, handlers
+from services.commission.sitting.grounds import list_grounds_open_to_body
+from services.commission.sitting.model.competition_refusals import ExclusionRefuted, WinnerIsIneligible
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.loading import load_case
+from shared.case.money.sum_ceiling import SumAboveCeiling
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.web.available_commands.fields import group_field, integer_field
 from shared.web.available_commands.offer import CandidateCommand
+
+OBSTACLES_TO_EXCLUSION = (WinnerIsIneligible, ExclusionRefuted, AnswersMissing, InsufficientBudget, SumAboveCeiling)
+"""What can stop the next application from winning instead. The form stays open, so that its error names the cause."""
 
 
 async def offer_scoring_commands(
@@ -32,22 +39,22 @@ async def offer_scoring_commands(
             example={"points": _build_example_points_for_dry_run(sitting, item.sheets.get(account))},
         )
         for item in items
-        if not item.standing and account in sitting.list_voters(item)
+        if not (item.standing or item.is_excluded) and account in sitting.list_voters(item)
     ]
 
 
 async def offer_ranking_commands(
     work: UnitOfWork, sitting: Sitting, item: AgendaItem | None, names: Mapping[UUID, str], language: Language
 ) -> list[CandidateCommand]:
-    """Return the secretary's commands in a competition: close the ranking, and change the points of a selected item."""
+    """Return the secretary's commands in a competition: close the ranking, and rescore or exclude a selected item."""
     if not (sitting.terms.competition and sitting.roll):
         return []
     if item:
-        return list(
-            _offer_commands_that_change_points(
-                sitting, item, names, await _build_points_form_schema(work, item, language)
-            )
-        )
+        schema = await _build_points_form_schema(work, item, language)
+        return [
+            *_offer_commands_that_change_points(sitting, item, names, schema),
+            *await _offer_to_exclude_or_reinstate(work, sitting, item, language),
+        ]
     awaited = {
         str(m): names[m] for i in sitting.active_agenda_items for m in sitting.list_members_yet_to_give_points(i)
     }
@@ -63,6 +70,24 @@ async def offer_ranking_commands(
             step_kind=None if awaited or sitting.is_ranking_closed else "decide",
         )
     ]
+
+
+async def _offer_to_exclude_or_reinstate(
+    work: UnitOfWork, sitting: Sitting, item: AgendaItem, language: Language
+) -> list[CandidateCommand]:
+    path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
+    if item.is_excluded:
+        return [CandidateCommand("reinstate-application", exclusion.reinstate_application, path_params, item=item_id)]
+    grounds = await list_grounds_open_to_body(work, await load_case(work, item.application), language)
+    offer = CandidateCommand(
+        "exclude-application",
+        exclusion.exclude_application,
+        path_params,
+        choices={"ground": grounds},
+        item=item_id,
+        example_refusals=OBSTACLES_TO_EXCLUSION,
+    )
+    return [offer] if grounds else []
 
 
 def _offer_commands_that_change_points(

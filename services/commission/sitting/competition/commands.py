@@ -58,3 +58,16 @@ class CloseRanking(BackdatableCommand):
     """Ranks all applications of the call by points, and grants or refuses each application on the sitting's agenda."""
 
     silent: MemberIds = Field((), description="Members who abstain from the items that they have not scored")
+
+
+class ExcludeApplication(Command):
+    """Records the body's decision that an application may not compete."""
+
+    ground: Code = Field(description="A ground of refusal of the act or of the general law", examples=["false-data"])
+    reasons: PrintedText = Field(description="What the body has found. The applicant reads it")
+
+
+class ReinstateApplication(Command):
+    """Takes an exclusion back, after a mistake or a successful objection."""
+
+    reason: NonEmptyInputText

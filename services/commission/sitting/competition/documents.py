@@ -26,7 +26,9 @@ def build_ranking_table_for_protocol(sitting: Sitting, cases: Sequence[Case]) ->
     ]
     return {
         "at_least": _format_points(f"{sitting.competition.at_least.normalize():f}"),
-        "rows": sorted(rows, key=lambda row: (" ".join((row["lot"] or "").casefold().split()), row["place"])),
+        "rows": sorted(
+            rows, key=lambda row: ("is_excluded" in row, " ".join((row["lot"] or "").casefold().split()), row["place"])
+        ),
     }
 
 
@@ -35,6 +37,9 @@ def build_member_points_table_for_annex(
 ) -> dict[str, Any] | None:
     """Return the table of each member's points for one application's annex, or None if the sitting decided by vote."""
     item, scores = sitting.items[case.application], case.procedure.scores
+    if item.is_excluded:
+        unscored = {"criteria": [], "sheets": [], "abstained": [], "kept_from": None, "added": 0}
+        return {**_describe_ranking_row(case, item), **unscored, "recused": [get_name(m) for m in item.recused]}
     if item.standing is None or scores is None:
         return None
     sheets, score = sitting.get_counted_points_by_member(item), item.standing.score
@@ -57,18 +62,19 @@ def build_member_points_table_for_annex(
 def _describe_ranking_row(case: Case, item: AgendaItem) -> dict[str, Any]:
     """Return one application's row in the protocol's ranking table.
 
-    A private person's sum is left out, because the protocol is kept after that person's data is erased.
+    A private person's sum and ground of exclusion are left out, because the protocol outlives an erasure.
     """
-    assert item.standing  # a protocol is drafted only after the ranking is closed
     ground = find_refusal_ground(case.procedure, item.ground) if item.ground else None
     amount = item.sum or case.requested_amount
+    is_ground_private = item.is_excluded and case.data_owner.is_private
     return {
         "number": case.registered.number,
         "lot": find_competition_lot(case),
-        "points": _format_points(item.standing.score.rounded),
-        "place": item.standing.place,
-        "decision": "refused" if ground else "granted",
-        "ground": to_bilingual_text(ground.title) if ground else None,
+        "points": _format_points(item.standing.score.rounded) if item.standing else "–",
+        "place": item.standing.place if item.standing else "–",
+        **({"is_excluded": True} if item.is_excluded else {}),
+        "decision": "refused" if ground or item.is_excluded else "granted",
+        "ground": to_bilingual_text(ground.title) if ground and not is_ground_private else None,
         "sum": format_money(amount) if amount and not ground and not case.data_owner.is_private else None,
     }
 

@@ -1,6 +1,6 @@
 """Command handlers for a competition. Members give points, and the secretary closes the ranking of the whole call."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Container, Iterable, Iterator
 from datetime import datetime
 from uuid import UUID
 
@@ -29,6 +29,7 @@ from services.commission.sitting.competition.ranking import CompetitorResult
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
 from services.commission.sitting.conflicts import find_conflicts_of_interest, recuse_members_with_conflict_of_interest
 from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
+from services.commission.sitting.grounds import does_commission_make_final_decision
 from services.commission.sitting.model import competition_refusals as refusals
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.refusals import (
@@ -39,11 +40,15 @@ from services.commission.sitting.model.refusals import (
 )
 from services.commission.sitting.model.state import AgendaItem
 from services.commission.sitting.withdrawal import take_case_off_agenda
+from shared.case.answers import create_case_calculator
+from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.withdrawal import answer_withdrawal_requests
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.calculation import check_grounds
 from shared.refusal import Refused, raise_combined_request_errors
 from shared.texts.languages import Language, choose_official_language
 from shared.texts.texts import get_display_name_for_code, load_display_names
@@ -166,7 +171,7 @@ async def close_ranking(
         raise ProtocolAlreadyApproved
     if not items:
         raise NoAgendaItemDecided
-    cases = [contest.entries[item.application].case for item in items if not item.standing]
+    cases = [contest.entries[item.application].case for item in items if not item.vote_count]
     recuse_members_with_conflict_of_interest(sitting, await find_conflicts_of_interest(work, sitting, cases), language)
     raise_combined_request_errors(find_obstacles_to_closing_ranking(contest, sitting, at, command.silent))
     note = get_display_name_for_code("sitting-record", "note", choose_official_language(language))
@@ -185,7 +190,7 @@ async def _answer_withdrawals_of_lost_results(work: UnitOfWork, sitting: Sitting
 
     An earlier release left these requests unanswered. Restoring the result first would make them too late.
     """
-    ranked = await load_cases(work, [item.application for item in sitting.active_agenda_items if item.standing])
+    ranked = await load_cases(work, [item.application for item in sitting.active_agenda_items if item.vote_count])
     undecided = [case for case in ranked if case.standing_vote is None]
     for case in undecided:
         await answer_withdrawal_requests(work, case, take_case_off_agenda)
@@ -195,11 +200,11 @@ async def _answer_withdrawals_of_lost_results(work: UnitOfWork, sitting: Sitting
 
 
 async def recalculate_ranking_and_save_sitting(work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting) -> None:
-    """Save a sitting after a correction of the members' points or attendance.
+    """Save a sitting after an exclusion, or a correction of the members' points or attendance.
 
     If the sitting has already ranked the competing applications, calculate the whole competition's ranking again.
     """
-    ranked = [item for item in sitting.active_agenda_items if item.standing]
+    ranked = [item for item in sitting.active_agenda_items if item.vote_count]
     is_corrected = bool(sitting.pending_events)
     work.save_aggregate(sitting)  # first, because a corrected roll call undoes the decision in every case
     if not (ranked and is_corrected):
@@ -223,6 +228,25 @@ def find_obstacles_to_closing_ranking(
     if silent and not sitting.terms.rules.abstention:
         yield AbstentionNotAllowed().attach_to_field("/silent")
     yield from _find_items_lacking_points_or_quorum(contest, sitting, sitting.active_agenda_items, silent)
+
+
+async def find_results_against_answers(
+    work: UnitOfWork, sitting: Sitting, cases: Iterable[Case], winners: Container[UUID], at: datetime
+) -> list[Refused]:
+    """Return an error for each winner against whom a ground holds, and for each exclusion whose ground is false."""
+    errors: list[Refused] = []
+    calculated = [case for case in cases if case.procedure.is_calculated]
+    figures = await load_entered_reference_amounts(work, calculated[0].edition.act.code) if calculated else {}
+    for case in calculated:
+        item, number = sitting.items[case.application], case.registered.number
+        results = check_grounds(create_case_calculator(case, sitting.to_local_date(at), figures))
+        if item.is_excluded and results.get(item.ground or "") is False:
+            errors.append(refusals.ExclusionRefuted(number=number))
+        grounds = [ground.title for ground in case.procedure.refusal_grounds if results.get(ground.code)]
+        is_bound = does_commission_make_final_decision(case) and not case.registered.held
+        if grounds and is_bound and case.application in winners:
+            errors.append(refusals.WinnerIsIneligible(grounds=grounds, number=number))
+    return errors
 
 
 def _find_items_lacking_points_or_quorum(
@@ -257,6 +281,13 @@ async def _rank_agenda_items_and_save(
         elif entry.case.standing_vote is None:
             sitting.repeat_decision(application)
             changed.append(application)
+    for item in (item for item in items if item.is_excluded):
+        if contest.entries[item.application].case.standing_vote is None:
+            sitting.refuse_excluded_item(item, item.decided_at or at)
+        changed.append(item.application)
+    cases = [contest.entries[application].case for application in changed]
+    winners = [application for application in changed if not sitting.items[application].ground]
+    raise_combined_request_errors(await find_results_against_answers(work, sitting, cases, winners, at))
     work.save_aggregate(sitting)
     await check_decisions_and_apply_their_effects(work, issuer, sitting, changed, at)
 
@@ -276,6 +307,8 @@ def _record_ranking_result_of_item(
     }
     texts = load_display_names("ranking-reasons")
     reasons = " ".join(texts[code].render(language, values) for code in ("result", ground or "won"))
+    if item.sum_reason and not (ground or new_sum):
+        reasons += f" {get_display_name_for_code('sitting-record', 'lowered', language)} {item.sum_reason.text}"
     return sitting.decide_by_ranking(
         case.application, standing, ground, sitting.as_personal_data(case.application, reasons), at, new_sum
     )

@@ -18,8 +18,12 @@ from services.commission.sitting.competition.contest import (
     load_competition_ranked_at_sitting,
     load_competition_with_entries,
 )
-from services.commission.sitting.competition.handlers import find_obstacles_to_closing_ranking
+from services.commission.sitting.competition.handlers import (
+    find_obstacles_to_closing_ranking,
+    find_results_against_answers,
+)
 from services.commission.sitting.competition.ranking import CompetitorResult
+from services.commission.sitting.merits import MeritsResponse, calculate_merits
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem, Standing
 from shared.case.award import is_money_grant_in_force
@@ -30,6 +34,7 @@ from shared.case.loading import load_case
 from shared.case.successors import calculate_increase_over_earlier_grants
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names
+from shared.refusal import Refused
 from shared.texts.languages import Language
 from shared.texts.texts import render_problem_text
 
@@ -43,13 +48,16 @@ async def load_points_given_by_caller(
 ) -> schemas.OwnPointsResponse:
     competition, items = await _describe_competition(work, sitting, language), sitting.active_agenda_items
     is_present = bool(sitting.roll and member in sitting.roll.present)
+    cases = await load_cases(work, [item.application for item in items])
+    merits = await calculate_merits(work, cases, language)
     responses = []
-    for item, case in zip(items, await load_cases(work, [item.application for item in items]), strict=True):
+    for item, case in zip(items, cases, strict=True):
         described = _describe_competing_agenda_item(case, item, item.sum or case.requested_amount)
         is_open = is_present and not item.standing and member not in item.recused
         responses.append(
             schemas.OwnPointsItemResponse(
                 **described,
+                merits=merits[case.application],
                 points=item.sheets.get(member),
                 is_recused=member in item.recused,
                 can_score=is_open and described["is_scored_here"],
@@ -68,7 +76,11 @@ async def load_ranking(
     calculated = recorded if is_final else _calculate_ranking_results(contest, sitting)
     results, is_shown = recorded if is_closed else calculated, is_closed or is_secretary
     cases = await load_cases(work, [item.application for item in items] if is_shown else [])
-    rows = [_build_ranking_row(contest, sitting, case, results.get(case.application), language) for case in cases]
+    merits = await calculate_merits(work, cases, language)
+    rows = [
+        _build_ranking_row(contest, sitting, case, merits[case.application], results.get(case.application), language)
+        for case in cases
+    ]
     granted = sum(
         Decimal(calculate_increase_over_earlier_grants(case, row.sum))
         for case, row in zip(cases, rows, strict=True)
@@ -78,7 +90,12 @@ async def load_ranking(
     )
     order = {application: (-standing.score.points, standing.place) for application, (standing, *_) in results.items()}
     available, is_pending = contest.calculate_available_money(items), bool(items and sitting.roll and not is_closed)
-    obstacles = find_obstacles_to_closing_ranking(contest, sitting, work.now, ()) if is_pending else ()
+    obstacles: list[Refused] = []
+    if is_pending:
+        undecided = [case for case in cases if not case.standing_vote]
+        winners = {row.application for row in rows if row.outcome == "granted"}
+        obstacles += find_obstacles_to_closing_ranking(contest, sitting, work.now, ())
+        obstacles += await find_results_against_answers(work, sitting, undecided, winners, work.now)
     missing = [] if is_final else contest.list_applications_missing_from_agenda(sitting)
     present = sitting.roll.present if sitting.roll else ()
     return schemas.RankingResponse(
@@ -95,7 +112,7 @@ async def load_ranking(
         rows=sorted(rows, key=lambda row: order.get(row.application, (1, 0))),
         missing=[_describe_application_not_on_agenda(entry) for entry in missing],
         obstacles=[
-            schemas.ObstacleResponse(code=o.code(), **render_problem_text(o.code(), language, o.params)._asdict())
+            schemas.ObstacleResponse(code=o.code(), **render_problem_text(o.text_key(), language, o.params)._asdict())
             for o in obstacles
         ],
     )
@@ -185,15 +202,25 @@ def _describe_competing_case(case: Case, amount: str) -> dict[str, Any]:
 
 
 def _describe_competing_agenda_item(case: Case, item: AgendaItem, amount: str) -> dict[str, Any]:
-    kept = {"kept_from": item.kept and item.kept.number, "is_scored_here": not item.kept or item.kept.may_change}
-    return _describe_competing_case(case, amount) | kept
+    return {
+        **_describe_competing_case(case, amount),
+        "kept_from": item.kept and item.kept.number,
+        "is_scored_here": not item.is_excluded and (not item.kept or item.kept.may_change),
+        "is_excluded": item.is_excluded,
+    }
 
 
 def _build_ranking_row(
-    contest: Contest, sitting: Sitting, case: Case, result: ItemRankingResult | None, language: Language
+    contest: Contest,
+    sitting: Sitting,
+    case: Case,
+    merits: MeritsResponse,
+    result: ItemRankingResult | None,
+    language: Language,
 ) -> schemas.RankingRowResponse:
     item, (standing, ground, new_sum) = sitting.items[case.application], result or (None, None, None)
-    entry = CompetitionEntry(case, None) if item.standing else contest.entries[case.application]
+    ground = item.ground if item.is_excluded else ground
+    entry = CompetitionEntry(case, None) if item.vote_count else contest.entries[case.application]
     definition = find_refusal_ground(case.procedure, ground) if ground else None
     is_winner = item.vote_count.outcome == "granted" if item.vote_count and sitting.is_ranking_closed else not ground
     return schemas.RankingRowResponse(
@@ -205,7 +232,11 @@ def _build_ranking_row(
         added_reason=item.added.reason.text if item.added else None,
         points=standing.score.rounded if standing else None,
         place=standing.place if standing else None,
-        outcome=("granted" if is_winner else "refused") if standing else None,
+        outcome=("granted" if is_winner else "refused") if standing or item.is_excluded else None,
+        merits=merits,
+        exclusion_reasons=item.reasons.text if item.is_excluded and item.reasons else None,
+        may_be_excluded=not case.registered.held,
+        position=sitting.get_agenda_position(item),
         ground=ground,
         ground_title=getattr(definition.title, language) if definition else None,
     )

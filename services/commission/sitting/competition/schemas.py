@@ -5,6 +5,8 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
+from services.commission.sitting.merits import MeritsResponse
+
 
 class CriterionResponse(BaseModel):
     """A criterion by which applications are scored. `most` is its maximum number of points."""
@@ -39,7 +41,9 @@ class CompetitionItemResponse(BaseModel):
     lot: str | None
     sum: str | None = Field(description="What it is granted if it wins")
     kept_from: str | None = Field(description="For a successor, the number of the case whose points it keeps")
-    is_scored_here: bool = Field(description="False if its kept points cannot be changed")
+    is_scored_here: bool = Field(description="False if it is excluded, or its kept points cannot be changed")
+    is_excluded: bool
+    merits: MeritsResponse
 
 
 class OwnPointsItemResponse(CompetitionItemResponse):
@@ -72,6 +76,9 @@ class RankingRowResponse(CompetitionItemResponse):
     outcome: Literal["granted", "refused"] | None
     ground: str | None = Field(examples=["money-ran-out"])
     ground_title: str | None
+    exclusion_reasons: str | None
+    may_be_excluded: bool = Field(description="False if the applicant held a grant before their own complaint")
+    position: int = Field(description="Its number on the agenda")
 
 
 class MissingApplicationResponse(BaseModel):

@@ -188,6 +188,10 @@ class SittingAgenda(Aggregate):
             raise ApplicationNotOnAgenda
         return self.items[application]
 
+    def get_agenda_position(self, item: AgendaItem) -> int:
+        """Return the item's number on the agenda, which stays the same when an earlier item is deferred."""
+        return list(self.items).index(item.application) + 1
+
     def as_personal_data(self, application: UUID, text: str) -> Personal:
         """Wrap text about an application so that it is encrypted with the applicant's key. Raises ApplicationNotOnAgenda."""
         return Personal(person=self.get_agenda_item(application).person, text=text)
@@ -243,6 +247,7 @@ class SittingAgenda(Aggregate):
         item = self.items[application]
         item.removal_reason = why
         item.vote_count = item.standing = item.reasons = item.ground = item.decided_at = None
+        item.is_excluded = False
 
     @event(SittingPostponed)
     def _record_sitting_postponed(

@@ -74,3 +74,32 @@ class ItemsWithoutQuorum(Refused):
     """The ranking cannot be closed, because too few members score the applications with these `numbers` to form a quorum."""
 
     param_names = ("numbers",)
+
+
+class ExcludedFromCompetition(Refused):
+    """The application cannot be scored, because the body has excluded it from the competition."""
+
+
+class NotAGroundForExclusion(Refused, code="not-a-ground-for-exclusion"):
+    """The application cannot be excluded on this ground, because only the ranking can show it."""
+
+    status = 422
+    field = "/ground"
+
+
+class WinnerIsIneligible(Refused, code="ground-applies"):
+    """The application `number` cannot win, because the answers make these `grounds` of refusal hold. Exclude it."""
+
+    is_temporary = True
+    param_names = ("grounds", "number")
+
+    @classmethod
+    def text_key(cls) -> str:
+        return "winner-is-ineligible"
+
+
+class ExclusionRefuted(Refused):
+    """The application `number` is excluded on a ground that its present answers make false. Reinstate it."""
+
+    is_temporary = True
+    param_names = ("number",)

@@ -98,7 +98,7 @@ class Sitting(SittingScoring):
         attendees = self._sort_attendees_in_membership_order(composition, present)
         if attendees == self.roll_call.present:
             return
-        decided = [i for i in self.active_agenda_items if i.vote_count and not i.standing]
+        decided = [i for i in self.active_agenda_items if i.vote_count and not self.terms.competition]
         silent = {i.application: self._treat_missing_votes_as_abstentions(i, attendees) for i in decided}
         counts = {i.application: self._count_votes(i, i.votes | silent[i.application], attendees) for i in decided}
         quorum = self._is_quorum_present(composition, attendees)
@@ -281,6 +281,8 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "sitting.points-corrected": SittingScoring.PointsCorrected,
     "sitting.points-added": SittingScoring.PointsAdded,
     "sitting.ranked": SittingScoring.AgendaItemRanked,
+    "sitting.excluded": SittingScoring.ApplicationExcluded,
+    "sitting.reinstated": SittingScoring.ApplicationReinstated,
     "sitting.protocol-drawn": ProtocolSigning.ProtocolDrafted,
     "sitting.protocol-reopened": ProtocolSigning.ProtocolReopened,
     "sitting.protocol-signed": ProtocolSigning.ProtocolSigned,

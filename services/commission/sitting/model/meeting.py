@@ -74,6 +74,7 @@ class SittingMeeting(SittingAgenda):
 
         application: UUID
         sum: SensitiveText
+        reason: Personal | None = None
 
     class MemberVoted(Aggregate.Event):
         application: UUID
@@ -153,14 +154,14 @@ class SittingMeeting(SittingAgenda):
             raise BenefitProposalAlreadyVotedOn
         self._record_benefit_proposed(application, gives)
 
-    def propose_sum(self, application: UUID, amount: str) -> None:
+    def propose_sum(self, application: UUID, amount: str, reason: Personal | None = None) -> None:
         """Set the sum on which the commission votes. It can be changed until the first vote is cast."""
         item = self._get_undecided_agenda_item(application)
-        if item.sum == amount:
+        if item.sum == amount and reason in (None, item.sum_reason):
             return
         if item.votes:
             raise BenefitProposalAlreadyVotedOn
-        self._record_sum_proposed(application, amount)
+        self._record_sum_proposed(application, amount, reason)
 
     def cast_vote(self, application: UUID, member: UUID, choice: MemberVoteChoice) -> None:
         """Record the open vote of a member who is present and not recused. Repeating the same vote changes nothing."""
@@ -343,8 +344,9 @@ class SittingMeeting(SittingAgenda):
         self.items[application].proposed = gives
 
     @event(SumProposed)
-    def _record_sum_proposed(self, application: UUID, sum: str) -> None:
+    def _record_sum_proposed(self, application: UUID, sum: str, reason: Personal | None = None) -> None:
         self.items[application].sum = sum
+        self.items[application].sum_reason = reason
 
     @event(MemberVoted)
     def _record_member_voted(self, application: UUID, member: UUID, choice: MemberVoteChoice) -> None:

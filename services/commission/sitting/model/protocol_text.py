@@ -69,7 +69,7 @@ def _serialize_points(meeting: SittingMeeting, item: AgendaItem) -> dict[str, An
     The result is empty for a vote, so that the texts of protocols that were signed earlier do not change.
     """
     if item.standing is None:
-        return {}
+        return {"excluded": True} if item.is_excluded else {}
     score, scorers = item.standing.score, meeting.list_voters(item)
     return {
         "sheets": {str(member): points for member, points in item.sheets.items() if member in scorers},

@@ -9,23 +9,26 @@ other applications, so it is calculated in `services.commission.sitting.competit
 from collections.abc import Mapping
 from datetime import datetime
 from fractions import Fraction
+from typing import Annotated
 from uuid import UUID
 
 from eventsourcing.domain import event
 
 from services.commission.body.rules import CompetitionRules
 from services.commission.sitting.model.competition_refusals import (
+    ExcludedFromCompetition,
     NotACompetition,
     PointsAlreadyGiven,
     PointsAreKept,
     PointsDoNotMatchCriteria,
     PointsOutOfRange,
 )
+from services.commission.sitting.model.refusals import NoQuorum
 from services.commission.sitting.model.signing import ProtocolSigning
 from services.commission.sitting.model.state import AddedPoints, AgendaItem, Score, Standing
 from services.commission.sitting.model.voting import VoteCountResult, has_quorum
 from shared.contracts.personal import Personal
-from shared.contracts.sensitive import FreeText, SensitiveModel
+from shared.contracts.sensitive import FreeText, Sensitive, SensitiveModel
 from shared.kernel.commands.aggregate import Aggregate
 
 PointsByCriterion = Mapping[str, int]
@@ -68,6 +71,21 @@ class SittingScoring(ProtocolSigning):
 
         application: UUID
         standing: Standing
+
+    class ApplicationExcluded(Aggregate.Event, SensitiveModel):
+        """The body took an application out of the competition. It is refused together with the ranking's losers."""
+
+        application: UUID
+        ground: Annotated[str | None, Sensitive(None)]
+        reasons: Personal
+
+    class ApplicationReinstated(Aggregate.Event, SensitiveModel):
+        """The body took an exclusion back. `was_decided` says whether the application had been refused already."""
+
+        application: UUID
+        was_decided: bool
+        reason: FreeText
+        at: datetime
 
     # -- rules
 
@@ -132,11 +150,37 @@ class SittingScoring(ProtocolSigning):
         self._record_agenda_item_ranked(application, standing)
         if new_sum:
             self._record_sum_proposed(application, new_sum)
-        outcome = "refused" if ground else "granted"
-        count = VoteCountResult(outcome=outcome, in_favour=0, against=0, abstained=0, chair_broke_tie=False)
-        decided_at = item.decided_at or at
-        self._record_agenda_item_decided(application, count, reasons, (), decided_at, item.conclusion, ground)
+        self._decide_without_vote(item, ground, reasons, item.decided_at or at)
         return True
+
+    def exclude_application(self, application: UUID, ground: str, reasons: Personal, at: datetime) -> None:
+        """Take an application out of the competition. If it was ranked, the caller must rank the others again."""
+        if self.terms.competition is None:
+            raise NotACompetition
+        self._require_sitting_correctable()
+        item = self.get_agenda_item(application)
+        voters = len(self.list_voters(item))
+        if not self._is_quorum_of_item(item, voters):
+            raise NoQuorum(members=len(self.roll_call.composition.members), present=voters)
+        if item.is_excluded and (item.ground, item.reasons) == (ground, reasons):
+            return
+        self._reopen_protocol("vote", "", at)
+        self._record_application_excluded(application, ground, reasons)
+        if item.vote_count:
+            self.refuse_excluded_item(item, at)
+
+    def refuse_excluded_item(self, item: AgendaItem, at: datetime) -> None:
+        assert item.ground
+        assert item.reasons
+        self._decide_without_vote(item, item.ground, item.reasons, at)
+
+    def reinstate_application(self, application: UUID, reason: str, at: datetime) -> None:
+        """Take an exclusion back. The application keeps its points, and is undecided until the ranking is closed."""
+        self._require_sitting_correctable()
+        item = self.get_agenda_item(application)
+        if item.is_excluded:
+            self._reopen_protocol("vote", "", at)
+            self._record_application_reinstated(application, item.vote_count is not None, reason, at)
 
     # -- reading
 
@@ -149,7 +193,8 @@ class SittingScoring(ProtocolSigning):
 
     @property
     def is_ranking_closed(self) -> bool:
-        return bool(self.active_agenda_items) and all(item.standing for item in self.active_agenda_items)
+        items = self.active_agenda_items
+        return bool(self.terms.competition and items) and all(item.vote_count for item in items)
 
     def get_counted_points_by_member(self, item: AgendaItem) -> dict[UUID, dict[str, int]]:
         """Return the points of the members who are present and not recused, by member."""
@@ -161,23 +206,22 @@ class SittingScoring(ProtocolSigning):
 
         If the item inherits points from an earlier case, nobody has to, until one member gives it new points.
         """
-        if self.roll is None or item.standing or self._has_only_inherited_points(item):
+        if self.roll is None or item.standing or item.is_excluded or self._has_only_inherited_points(item):
             return []
         return [member for member in self.list_voters(item) if member not in item.sheets]
 
     def has_quorum_for_agenda_item(self, item: AgendaItem, scorers: int) -> bool:
         """Return whether the agenda item has a quorum if this many members score it.
 
-        An item that has only points inherited from an earlier case needs no quorum.
+        An item that has only points inherited from an earlier case needs no quorum. An exclusion needs no points,
+        so everybody counts who may decide it.
         """
-        if self._has_only_inherited_points(item):
-            return True
-        roll = self.roll_call
-        recused = len(set(item.recused) & set(roll.present))
-        return scorers > 0 and has_quorum(self.terms.rules, len(roll.composition.members), scorers + recused, recused)
+        if item.is_excluded:
+            return self._is_quorum_of_item(item, len(self.list_voters(item)))
+        return self._has_only_inherited_points(item) or self._is_quorum_of_item(item, scorers)
 
     def calculate_score(self, item: AgendaItem) -> Score | None:
-        """Return the agenda item's exact score from the points given so far, or None if it has no points.
+        """Return the agenda item's exact score from the points given so far, or None if it has none or is excluded.
 
         If the item inherits a score from an earlier case, the higher average and the higher bonus points count, because
         a complaint must never leave the complainant worse off.
@@ -188,17 +232,29 @@ class SittingScoring(ProtocolSigning):
             chair = self.get_presiding_member()
             mean = Fraction(sum(totals.values()), len(totals))
             scores.append(Score(mean=str(mean), chair=totals.get(chair) if chair else None))
-        if not scores:
+        if not scores or item.is_excluded:
             return None
         added = max(scores[0].added, item.added.points if item.added else 0)
         return max(scores, key=lambda score: Fraction(score.mean)).model_copy(update={"added": added})
 
     # -- helpers
 
+    def _is_quorum_of_item(self, item: AgendaItem, deciding: int) -> bool:
+        roll = self.roll_call
+        recused = len(set(item.recused) & set(roll.present))
+        return deciding > 0 and has_quorum(self.terms.rules, len(roll.composition.members), deciding + recused, recused)
+
+    def _decide_without_vote(self, item: AgendaItem, ground: str | None, reasons: Personal, at: datetime) -> None:
+        outcome = "refused" if ground else "granted"
+        count = VoteCountResult(outcome=outcome, in_favour=0, against=0, abstained=0, chair_broke_tie=False)
+        self._record_agenda_item_decided(item.application, count, reasons, (), at, item.conclusion, ground)
+
     def _has_only_inherited_points(self, item: AgendaItem) -> bool:
         return item.kept is not None and not self.get_counted_points_by_member(item)
 
     def _require_points_may_change(self, item: AgendaItem) -> None:
+        if item.is_excluded:
+            raise ExcludedFromCompetition
         if item.kept and not item.kept.may_change:
             raise PointsAreKept(number=item.kept.number)
 
@@ -236,3 +292,17 @@ class SittingScoring(ProtocolSigning):
         if item.standing is None:
             item.sum_before_ranking = item.sum
         item.standing = standing
+
+    @event(ApplicationExcluded)
+    def _record_application_excluded(self, application: UUID, ground: str | None, reasons: Personal) -> None:
+        item = self.items[application]
+        item.is_excluded = True
+        item.standing = None
+        item.ground, item.reasons = ground, reasons
+
+    @event(ApplicationReinstated)
+    def _record_application_reinstated(self, application: UUID, was_decided: bool, reason: str, at: datetime) -> None:
+        item = self.items[application]
+        item.is_excluded = False
+        item.vote_count = item.ground = item.reasons = item.decided_at = None
+        item.answers = {}

@@ -109,7 +109,8 @@ class AgendaItem:
     - `answers`: the commission's answers to the applicant's objections, by the id of the objection.
 
     In a competition, `sheets` holds each member's points by criterion, and `vote_count` holds only the outcome. A
-    ranking may change `sum`, so `sum_before_ranking` keeps what the secretary proposed.
+    ranking may change `sum`, so `sum_before_ranking` keeps what the secretary proposed. An item that `is_excluded` has no
+    `standing`, and has its `ground` and `reasons` before the ranking refuses it.
     """
 
     application: UUID
@@ -134,6 +135,8 @@ class AgendaItem:
     standing: Standing | None = None
     sum_before_ranking: str | None = None
     answers: dict[UUID, Personal] = field(default_factory=dict)
+    sum_reason: Personal | None = None
+    is_excluded: bool = False
 
     @property
     def is_refused(self) -> bool:

@@ -13,7 +13,9 @@ from services.commission.sitting.competition.documents import (
     build_member_points_table_for_annex,
     build_ranking_table_for_protocol,
 )
+from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
 from services.commission.sitting.grounds import does_commission_make_final_decision
+from services.commission.sitting.merits import MeritsResponse, calculate_merits
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.protocol_text import PROTOCOL_FILE_KEY
 from services.commission.sitting.model.state import AgendaItem, ProtocolSignatureOrRefusal, SittingProtocol
@@ -39,6 +41,7 @@ from shared.documents.values import (
     to_bilingual_text,
 )
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.calculation_summary import describe_ground
 from shared.texts.amounts import format_money
 from shared.texts.texts import load_display_names
 
@@ -57,6 +60,7 @@ async def store_protocol_documents(
     acts = [case.edition.act.code for case in cases if case.procedure.gives]
     day = sitting.to_local_date(sitting.starts_at)
     index_by_act = await load_monthly_calculation_index_by_act(work, acts, day)
+    merits = await calculate_merits(work, cases, "kk")
     documents = {
         PROTOCOL_FILE_KEY: DocumentToStore(
             derive_provider_encryption_key_id(body.provider),
@@ -69,6 +73,9 @@ async def store_protocol_documents(
             index = index_by_act.get(case.edition.act.code)
             total = await calculate_total_granted_for_item(work, case, item, day)
             annex = build_annex_document(sitting, draft, body, case, issuer.specimens, index, total)
+            annex = replace(
+                annex, values={**annex.values, "merits": _describe_merits(merits[case.application], case, item)}
+            )
             if calculated := await describe_calculated_proposal(work, case, item.proposed, day):
                 annex = replace(annex, values={**annex.values, "proposed": calculated})
             documents[case.subject] = DocumentToStore(
@@ -99,7 +106,7 @@ def build_protocol_document(
         "items": [
             {
                 "number": numbers[item.application],
-                "position": get_agenda_position(sitting, item),
+                "position": sitting.get_agenda_position(item),
                 **_describe_decision(item),
             }
             for item in sitting.active_agenda_items
@@ -140,6 +147,7 @@ def build_annex_document(
         "sum": format_amount_in_words(case.requested_amount) if case.procedure.awards_sum else None,
         "proposed": _describe_proposed_benefit(case, item.proposed, index) if case.procedure.gives else None,
         "proposed_sum": format_amount_in_words(item.sum) if item.sum else None,
+        **({"sum_reason": item.sum_reason.text} if item.sum_reason else {}),
         "note": item.note and item.note.text,
         "votes": [
             *({"name": _get_member_name(body, m), "choice": choice.value} for m, choice in item.votes.items()),
@@ -148,7 +156,7 @@ def build_annex_document(
         "scoring": build_member_points_table_for_annex(sitting, case, partial(_get_member_name, body)),
         **({"ground": to_bilingual_text(ground.title)} if ground else {}),
         "reasons": item.reasons and item.reasons.text,
-        "position": get_agenda_position(sitting, item),
+        "position": sitting.get_agenda_position(item),
         "total": total and format_money(total),
         **_describe_decision(item),
     }
@@ -168,9 +176,14 @@ def _embed_row_of_list(annex: PdfDocument, case: Case, item: AgendaItem, total: 
     return replace(annex, values={**values, "embedded": {DECISION_FILE_NAME: row}})
 
 
-def get_agenda_position(sitting: Sitting, item: AgendaItem) -> int:
-    """Return the item's number on the agenda, which stays the same when an earlier item is deferred."""
-    return list(sitting.items).index(item.application) + 1
+def _describe_merits(merits: MeritsResponse, case: Case, item: AgendaItem) -> dict[str, Any]:
+    return {
+        "recommended": merits.recommended,
+        "is_later": item.conclusion != get_latest_expert_conclusion_digest(case),
+        "grounds": [
+            {"kk": title, "ru": describe_ground(case.procedure, code, "ru")} for code, title in merits.grounds.items()
+        ],
+    }
 
 
 def build_protocol_extract_for_application(

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Sequence
 
 from services.portal.api_client import CASE_HANDLING_SERVICES, ApiError, none_if_forbidden_or_not_found
-from services.portal.cases.state import fetch_case_commands, fetch_case_state
+from services.portal.cases.state import CaseState, fetch_case_commands, fetch_case_state
 from services.portal.offices.selection.actions import SelectedCase, select_commands_allowed_in_bulk
 from services.portal.offices.selection.signing_table import COMMANDS_BY_TABLE
 from services.portal.visit import PortalRequestContext
@@ -26,8 +26,10 @@ async def fetch_selected_cases(visit: PortalRequestContext, ids: Sequence[str]) 
 
 async def _fetch_case(visit: PortalRequestContext, application: str) -> SelectedCase | None:
     state = await none_if_forbidden_or_not_found(fetch_case_state(visit, application))
-    if state is None or "status" not in state:
+    if state is None:
         return None
+    if "status" not in state:
+        return await _fetch_examined_case(visit, application, state) if "institute-head" in visit.roles else None
     has_ended, name = bool(state.get("result")), state["applicant"]["name"]
     services = ("commission",) if state["status"]["code"] == "contract" else () if has_ended else CASE_HANDLING_SERVICES
     offers = await fetch_case_commands(visit, application, services=services)
@@ -46,3 +48,11 @@ async def _fetch_case(visit: PortalRequestContext, application: str) -> Selected
         verdict,
         has_notice=bool(name) and any(message["event"] == "ApplicantNotified" for message in state.get("messages", ())),
     )
+
+
+async def _fetch_examined_case(visit: PortalRequestContext, application: str, state: CaseState) -> SelectedCase:
+    """Until a contract is open, the institute reads the application, but not the case's status."""
+    offers = await fetch_case_commands(visit, application, services=["expertise"])
+    name = state["applicant"]["name"] or visit.translate("applicant-erased")
+    commands = select_commands_allowed_in_bulk(offers)
+    return SelectedCase(application, state["number"], name, status="", has_ended=False, commands=commands)

@@ -11,7 +11,9 @@ from starlette.responses import Response
 from services.portal import eds, session
 from services.portal.api_client import ApiError
 from services.portal.api_types import Problem
+from services.portal.cases.merits import fetch_merits_of_cases
 from services.portal.command import prepare_command_form
+from services.portal.expertise.forms import STAFFING_COMMANDS, fetch_workloads
 from services.portal.form_types import SubmittedForm
 from services.portal.forms import (
     FormField,
@@ -35,9 +37,10 @@ from services.portal.offices.selection.signing_table import list_signing_tables
 from services.portal.stale_forms import are_alike
 from services.portal.visit import FILE_RESPONSE_HEADERS, GET_AND_POST, PageRoute, PortalRequestContext
 from shared.documents.packets import join_pdfs
+from shared.texts.commands import get_command_placement
 
 MAX_SELECTED_CASES = 50
-RETURN_URL_PATTERN = re.compile(r"/(cases|work|grants|sittings/[0-9a-f-]{36})?(\?[!-~]*)?")
+RETURN_URL_PATTERN = re.compile(r"/(cases|work|grants|examinations|sittings/[0-9a-f-]{36})?(\?[!-~]*)?")
 SELECTION_FORM_INPUT = "selection"
 """The hidden input by which a login recognises an interrupted bulk action. It holds the URL of the list."""
 
@@ -134,6 +137,7 @@ async def _render_form(
         422 if problem else 200,
         action=action,
         problem=problem,
+        **(await _fetch_evidence(visit, action) if action else {}),
         unreadable_count=len(ids) - len(cases),
         cases=[case.label for case in cases if not case.has_ended],
         ended=[{**case.label, "status": case.status} for case in cases if case.has_ended],
@@ -143,6 +147,15 @@ async def _render_form(
         back=back,
         **(await _prepare_form(visit, action, submitted, problem or {}) if action else {}),
     )
+
+
+async def _fetch_evidence(visit: PortalRequestContext, action: BulkAction) -> dict[str, object]:
+    """Fetch what the command's own form would show: the experts' workloads, or the merits of all cases in one read."""
+    if action["name"] in STAFFING_COMMANDS:
+        return await fetch_workloads(visit)
+    if action.get("is_table") or "merits" in get_command_placement(action["name"]).evidence:
+        return {"merits": await fetch_merits_of_cases(visit, [case["id"] for case in action["cases"]])}
+    return {}
 
 
 def _list_notified_ids(cases: Sequence[SelectedCase]) -> list[str]:

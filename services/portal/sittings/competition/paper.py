@@ -31,8 +31,7 @@ async def render_score_sheet_form(
 ) -> Response:
     """Show the form for entering a commission member's points, with the applications that the member has not scored yet.
 
-    They are sorted by application number, which is easier to match with the paper sheet than their place in the
-    ranking.
+    They are in the order of the agenda, as on the paper sheet.
     """
     ranking = await visit.api.read("/api/commission/v1/sittings/{sitting}/ranking", sitting=sitting_id)
     if member not in ranking["members"]:
@@ -48,7 +47,7 @@ async def render_score_sheet_form(
         status,
         ranking=ranking,
         member=member,
-        rows=sorted((row for row in ranking["rows"] if member in row["awaited"]), key=lambda row: row["number"]),
+        rows=sorted((row for row in ranking["rows"] if member in row["awaited"]), key=lambda row: row["position"]),
         sitting_url=f"/sittings/{sitting_id}",
         typed=typed or {},
         errors=errors or {},

@@ -1,13 +1,15 @@
 """The page on which a commission member scores the applications of a competition, one after another."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import partial
 
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
-from services.portal.api_types import OwnPointsResponse, Problem
+from services.portal.api_types import CaseConclusionResponse, OwnPointsItemResponse, OwnPointsResponse, Problem
+from services.portal.cases.examination import CaseExpertise, fetch_conclusions
 from services.portal.cases.state import fetch_case_state
+from services.portal.outages import none_if_service_down
 from services.portal.sittings.competition.points_form import OwnPointsForm, parse_points_from_form
 from services.portal.sittings.page import SITTINGS_API_PATH
 from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, describe_change, find_changed_texts, merge_texts
@@ -47,12 +49,21 @@ async def render_scoring_page(
         own=own,
         item=item,
         state=await fetch_case_state(visit, item["application"]) if item and is_readable else None,
+        expertise=CaseExpertise(None, await _fetch_conclusions_of_item(visit, item) if item and is_readable else []),
         sitting_url=f"/sittings/{sitting_id}",
         typed=merge_texts(typed or recorded, changed),
         errors=errors or {},
         problem=problem,
         seal=visit.signer.sign(visit.account_id, seal),
     )
+
+
+async def _fetch_conclusions_of_item(
+    visit: PortalRequestContext, item: OwnPointsItemResponse
+) -> Sequence[CaseConclusionResponse]:
+    if item["merits"]["recommended"] is None:
+        return []
+    return await none_if_service_down(fetch_conclusions(visit, item["application"])) or []
 
 
 def _list_recorded_points(own: OwnPointsResponse, application: str) -> dict[str, str]:

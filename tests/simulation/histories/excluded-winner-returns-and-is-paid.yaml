@@ -1,0 +1,14 @@
+- {do: register, at: counter competition, enter: {applicant.number: firm-1, applicant.kind: legal-entity}, name: A}
+- {do: admit, at: intake A}
+- {do: wait, enter: {days: 7}}
+- {do: convene, at: commission A}
+- {do: call-roll, at: commission A}
+- {do: discuss, at: commission A, item: A}
+- {do: score, by: chair, at: sitting A, item: A}
+- {do: score, by: deputy, at: sitting A, item: A}
+- {do: score, by: member, at: sitting A, item: A}
+- {do: close-ranking, at: sitting A}
+- {do: exclude-application, at: commission A, item: A}
+- {do: correct-roll-call, at: sitting A, enter: {present: ['#0', '#1']}}
+- {do: reinstate-application, at: commission A, item: A}
+- {do: close-ranking, at: sitting A}
