@@ -128,9 +128,9 @@ selection-other-actions: {kk: "Басқа әрекеттер", ru: "Другие
 selection-partial: {kk: "Істердің бір бөлігіне ғана", ru: "Только для части дел", en: "For some of the cases only"}
 selection-nothing-shared: {kk: "Бұл істерге ортақ әрекет жоқ", ru: "Для этих дел нет общего действия", en: "These cases have no action in common"}
 selection-nothing-shared-how:
-  kk: Бір қадамда тұрған істерді таңдаңыз; ол қадамды сіздің рөліңіз орындауы тиіс. Қорытындылар мен шарттар әр істің өз бетінде ресімделеді.
-  ru: Выберите дела, которые стоят на одном шаге, и этот шаг должен быть вашим. Заключения и договоры оформляют на странице каждого дела.
-  en: Select cases that are at the same step, and one that is yours to take. Findings and contracts are handled on each case's own page.
+  kk: Бір қадамда тұрған істерді таңдаңыз; ол қадамды сіздің рөліңіз орындауы тиіс. Қорытындылар мен сканерленген материалдар әр істің өз бетінде ресімделеді.
+  ru: Выберите дела, которые стоят на одном шаге, и этот шаг должен быть вашим. Заключения и сканы материалов вносят на странице каждого дела.
+  en: Select cases that are at the same step, and one that is yours to take. Findings and scans of the materials are entered on each case's own page.
 selection-decide: {kk: "Шешімдер қабылдау", ru: "Принять решения", en: "Decide the cases"}
 selection-decide-how:
   kk: Белгіленген әр іс бойынша сіздің қолыңызбен жеке құжат жасалады. Кейінге қалдыратын істің белгісін алып тастаңыз. Бас тартуды және ескертуі бар істі өзіңіз белгілейсіз.
