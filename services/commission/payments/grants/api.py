@@ -15,7 +15,7 @@ from services.commission.benefits.grant_budget.calls import (
 from services.commission.payments.grants import queries, workbooks
 from services.commission.payments.grants.projections import CALL_APPLICATIONS_PROJECTION
 from services.commission.payments.grants.schemas import CallGrantsResponse, GrantStage, OtherStage
-from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part, require_may_read_case_part
+from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Cursor, PageSize, decode_cursor, encode_cursor
@@ -55,7 +55,7 @@ async def list_call_grants(
     stage = stage or next((total for total in totals if total.count), totals[0]).stage
     after = decode_cursor(cursor, tuple[FilterText])[0] if cursor else ""
     rows = await queries.fetch_call_rows(work, call, [stage], language, after, limit + 1)
-    await _disclose(request, caller, call, rows[:limit])
+    await log_data_access(request, caller, [row.grant.application for row in rows[:limit]])
     following = encode_cursor(rows[limit - 1].grant.number) if rows[limit:] else None
     return CallGrantsResponse(stage=stage, totals=totals, items=[row.grant for row in rows[:limit]], next=following)
 
@@ -71,7 +71,7 @@ async def download_call_workbook(
 ) -> Response:
     work, call = await _open_call(request, caller, key, CasePart.PAYMENTS)
     rows = await queries.fetch_call_rows(work, call, [*get_args(GrantStage), *get_args(OtherStage)], language)
-    await _disclose(request, caller, call, rows)
+    await log_data_access(request, caller, [row.grant.application for row in rows])
     content = await asyncio.to_thread(workbooks.write_applications_workbook, key.code, rows, language)
     return _serve_workbook(content, "applications.xlsx")
 
@@ -102,13 +102,7 @@ async def _open_call(
     return work, call
 
 
-async def _disclose(request: Request, caller: Caller, call: LatestCallDefinition, rows: list[queries.CallRow]) -> None:
-    """Log the access, and remove the verdicts for a caller who may not read conclusions."""
-    if not can_read_case_part(caller, CasePart.CONCLUSION, CaseAccessScope(call.edition.procedure.provider.code)):
-        for row in rows:
-            row.grant.is_recommended = None
-    await log_data_access(request, caller, [row.grant.application for row in rows])
-
-
 def _serve_workbook(content: bytes, name: str) -> Response:
-    return Response(content, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": f"attachment; filename={name}"})
+    return Response(
+        content, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": f"attachment; filename={name}"}
+    )

@@ -5,6 +5,7 @@ from decimal import Decimal
 from typing import Any
 
 from services.commission.payments.grants.schemas import CallApplicationFacts, GrantStage, OtherStage
+from services.commission.sitting.merits import collect_merit_facts
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.annulment import is_left_out_of_register
 from shared.case.answers import collect_answers_by_step
@@ -72,7 +73,7 @@ def _collect_facts(case: Case) -> CallApplicationFacts:
     return CallApplicationFacts(
         stage=stage,
         requested=case.requested_amount or None,
-        is_recommended=None,
+        is_recommended=collect_merit_facts(case).recommended,
         points=vote.points if vote else None,
         granted=None if stage in ("undecided", "not-granted") else get_contract_sum(case),
         unsigned_by=signing.missing_parts if signing else (),

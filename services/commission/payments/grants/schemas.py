@@ -18,9 +18,7 @@ class CallApplicationFacts(BaseModel):
 
     stage: GrantStage | OtherStage
     requested: str | None
-    is_recommended: bool | None = Field(
-        description="The institute's verdict, if there is one and the caller may read it"
-    )
+    is_recommended: bool | None = Field(description="The institute's verdict, if there is one")
     points: str | None
     granted: str | None = Field(description="The contract's sum")
     unsigned_by: tuple[str, ...] = Field(description="The parties who can sign now. It is empty before the notice")
