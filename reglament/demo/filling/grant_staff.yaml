@@ -1,4 +1,4 @@
-# The invented people of the two grant offices. `main_roles` are offered on the start page, in this order.
+# The invented people of the grant offices. `main_roles` are offered on the start page, in this order.
 grant:
   procedure: karaganda-2019/innovation-projects
   details:
@@ -51,3 +51,35 @@ sitting:
     executor: sitting-executor
     entrepreneur: sitting-applicant
   commission: {chair: sitting-chair, deputy: sitting-deputy, member-1: sitting-member, secretary: sitting-secretary}
+
+competition:
+  procedure: example-grants-2026/innovation
+  details:
+    address: {kk: "Үлгі қаласы, Орталық алаң, 2", ru: "г. Улги, Центральная площадь, 2", en: "2 Central Square, Ulgi"}
+    hours: {kk: "Дүйсенбі – жұма, 9:00–18:30", ru: "Понедельник – пятница, 9:00–18:30", en: "Monday to Friday, 9:00–18:30"}
+    telephone: "+77015555505"
+  people:
+    competition-applicant: {name: Мөлдір Сағындықова, number: "90061440601", role: applicant}
+    competition-clerk: {name: Аружан Кенжебаева, number: "96012540602", role: chancellery}
+    competition-executor: {name: Денис Мельник, number: "88100330603", role: executor}
+    competition-head: {name: Гүлнар Омарова, number: "74031740604", role: head}
+    competition-institute-head: {name: Болат Есенғалиев, number: "66112830605", role: institute-head}
+    competition-expert-1: {name: Ирина Цой, number: "81052140606", role: institute-expert}
+    competition-expert-2: {name: Нұржан Бектұров, number: "79080930607", role: institute-expert}
+    competition-expert-3: {name: Ләззат Әмірова, number: "85021640608", role: institute-expert}
+    competition-secretary: {name: Томирис Жанәбілова, number: "93090440609", role: secretary}
+    competition-chair: {name: Ермек Сұлтанов, number: "71071230610", role: chair}
+    competition-deputy: {name: Татьяна Руденко, number: "77042340611", role: chair}
+    competition-member: {name: Азамат Қожахметов, number: "83120730612", role: member}
+  main_roles:
+    member: competition-member
+    secretary: competition-secretary
+    chair: competition-chair
+    deputy: competition-deputy
+    expert: competition-expert-1
+    institute-head: competition-institute-head
+    head: competition-head
+    executor: competition-executor
+    clerk: competition-clerk
+    entrepreneur: competition-applicant
+  commission: {chair: competition-chair, deputy: competition-deputy, member-1: competition-member, secretary: competition-secretary}

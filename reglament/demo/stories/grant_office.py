@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Iterable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
-from typing import Any
+from typing import Any, ClassVar
 
 from reglament.client.client import Answered, Client
 from reglament.demo import step_requests
@@ -21,7 +21,7 @@ from reglament.demo.filling.sender import (
 from reglament.demo.filling.staff import LoggedInDemoClients
 from reglament.demo.filling.story_staff import load_staff_by_story
 from reglament.demo.people import make_valid_iin_or_bin
-from reglament.demo.periods import StoryPeriod
+from reglament.demo.periods import StoryPeriod, StoryWithOffice
 from reglament.demo.step_requests import COMMISSION_PATH, INTAKE_PATH
 from reglament.demo.stories.grant_office_plan import (
     GrantOfficePlan,
@@ -38,18 +38,8 @@ OTHER_EXPERTS = ("expert-2", "expert-3")
 
 
 async def fill_grant_office(clock: DemonstrationClock, operator: Client, job: FillingJob) -> None:
-    """After an interruption, all days are sent again, and the API refuses the steps that are done."""
-    staff, plan, logins = load_staff_by_story()["sitting"], load_grant_office_plan(), LoggedInDemoClients(operator)
-    days = plan.list_days()
-    await clock.set_time(days[0].at)
-    await enter_office_details(staff, logins)
-    body = await ensure_commission_exists(staff, logins, staff.edition.procedure, days[0].at)
-    sender, job.total = GrantOfficeSender(staff, plan, logins, body), len(days)
-    await sender.load_existing_records()
-    for job.done, day in enumerate(days):
-        await clock.set_time(day.at)
-        await _await_all(sender.take_steps(round_, steps) for round_, steps in day.steps_by_round)
-    await clock.set_time(plan.ends_at)
+    plan = load_grant_office_plan()
+    await GrantOfficeSender("sitting", plan, LoggedInDemoClients(operator)).send_all_days(clock, job)
     await StoryPeriod(clock, "sitting").set_time(plan.ends_at)
 
 
@@ -62,13 +52,35 @@ async def _await_all(work: Iterable[Awaitable[None]]) -> None:
 
 @dataclass
 class GrantOfficeSender:
-    staff: OfficeStaff
+    first_iin_serial: ClassVar[int] = 5000
+
+    story: StoryWithOffice
     plan: GrantOfficePlan
     logins: LoggedInDemoClients
-    body: str
+    body: str = ""
     _is_resumed: bool = False
     _ids_by_receipt: dict[datetime, str] = field(default_factory=dict)
     _sittings_by_start: dict[datetime, str] = field(default_factory=dict)
+
+    @property
+    def staff(self) -> OfficeStaff:
+        return load_staff_by_story()[self.story]
+
+    async def send_all_days(self, clock: DemonstrationClock, job: FillingJob) -> None:
+        """After an interruption, all days are sent again, and the API refuses the steps that are done."""
+        days = self.plan.list_days()
+        job.total = len(days)
+        await clock.set_time(days[0].at)
+        await self.set_up_office(days[0].at)
+        await self.load_existing_records()
+        for job.done, day in enumerate(days):
+            await clock.set_time(day.at)
+            await _await_all(self.take_steps(round_, steps) for round_, steps in day.steps_by_round)
+        await clock.set_time(self.plan.ends_at)
+
+    async def set_up_office(self, at: datetime) -> None:
+        await enter_office_details(self.staff, self.logins)
+        self.body = await ensure_commission_exists(self.staff, self.logins, self.staff.edition.procedure, at)
 
     async def load_existing_records(self) -> None:
         head = await self._get_client("head")
@@ -79,12 +91,7 @@ class GrantOfficeSender:
         self._is_resumed = any(self._get_receipt(project) in self._ids_by_receipt for project in self.plan.projects)
 
     async def take_steps(self, round_: GrantRound, steps: list[GrantStep]) -> None:
-        by_round = {
-            "convene": self.convene_sitting,
-            "sit": self.record_attendance,
-            "decide": self.record_votes,
-            "approve": self.approve_protocol,
-        }
+        by_round = self._sitting_methods_by_step
         for step in steps:
             if step in by_round:
                 async with self._skip_if_done_before():
@@ -92,6 +99,15 @@ class GrantOfficeSender:
             else:
                 method = self._methods_by_step[step]
                 await _await_all(method(project) for project in round_.projects if project.takes_step(step))
+
+    @property
+    def _sitting_methods_by_step(self) -> dict[GrantStep, Callable[[GrantRound], Awaitable[None]]]:
+        return {
+            "convene": self.convene_sitting,
+            "sit": self.record_attendance,
+            "decide": self.record_votes,
+            "approve": self.approve_protocol,
+        }
 
     @property
     def _methods_by_step(self) -> dict[GrantStep, Callable[[GrantProject], Awaitable[None]]]:
@@ -116,6 +132,11 @@ class GrantOfficeSender:
     # -- one project
 
     async def register_and_assign(self, project: GrantProject) -> None:
+        await self.register(project)
+        executor = await self._get_account("executor")
+        await self._send("head", *step_requests.assign_executor(self._get_id(project), executor))
+
+    async def register(self, project: GrantProject) -> None:
         """One scan stands for all documents, to save requests."""
         if (receipt := self._get_receipt(project)) not in self._ids_by_receipt:
             clerk, applicant = await self._get_client("clerk"), self._build_applicant(project)
@@ -131,12 +152,10 @@ class GrantOfficeSender:
                 receipt,
                 documents,
                 applicant=applicant,
-                project={"title": project.title, "kind_of_activity": project.activity, "amount": str(project.amount)},
+                project=self._build_answers(project),
                 payment={"iban": make_fictional_iban(applicant["number"])},
             )
             self._ids_by_receipt[receipt] = (await clerk.command(*request))["id"]
-        executor = await self._get_account("executor")
-        await self._send("head", *step_requests.assign_executor(self._get_id(project), executor))
 
     async def refuse_documents(self, project: GrantProject) -> None:
         refusal = {"ground": "incomplete-package", "reasons": self.plan.refusals["check"]}
@@ -234,14 +253,19 @@ class GrantOfficeSender:
         return str((await head.get(step_requests.get_contract_path(self._get_id(project))))["digest"])
 
     async def _get_client(self, role: str) -> Client:
-        return await self.logins.get_official_client(f"sitting-{role}")
+        return await self.logins.get_official_client(f"{self.story}-{role}")
 
     async def _get_account(self, role: str) -> str:
-        return await self.logins.get_account_id(f"sitting-{role}")
+        return await self.logins.get_account_id(f"{self.story}-{role}")
+
+    def _build_answers(self, project: GrantProject) -> dict[str, str]:
+        return {"title": project.title, "kind_of_activity": project.activity, "amount": str(project.amount)}
 
     def _build_applicant(self, project: GrantProject) -> dict[str, str]:
         index, person = self.plan.projects.index(project), self.staff.people.get(project.applicant)
-        number = make_valid_iin_or_bin(f"{70 + index}{1 + index % 12:02d}{1 + index % 28:02d}3{5000 + 10 * index}")
+        number = make_valid_iin_or_bin(
+            f"{70 + index}{1 + index % 12:02d}{1 + index % 28:02d}3{self.first_iin_serial + 10 * index}"
+        )
         return {
             "kind": "entrepreneur",
             "number": person.iin if person else number,

@@ -1,4 +1,4 @@
-"""The plan of the grant office's cases, from `grant_office.yaml`."""
+"""The plans of the grant offices' cases, from `grant_office.yaml` and `competition.yaml`."""
 
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
@@ -11,7 +11,7 @@ from shared.texts.bundled_yaml import load_bundled_yaml
 
 GrantStep = Literal[
     "register", "check", "refuse", "withdraw", "send", "name-experts", "first-opinion", "second-opinion", "conclude",
-    "convene", "sit", "decide", "approve", "notify", "offer-contract", "accept-contract", "pay",
+    "convene", "sit", "score", "decide", "approve", "notify", "offer-contract", "accept-contract", "pay",
 ]  # fmt: skip
 STEPS_IN_ORDER: tuple[GrantStep, ...] = get_args(GrantStep)
 MIN_RECOMMENDED_POINTS = 18
@@ -26,6 +26,8 @@ class GrantProject(OfficeFileModel):
     title: str
     activity: str
     amount: int
+    own: int = 0
+    months: int = 0
     points: tuple[int, ...] = ()
     stops_after: GrantStep = "pay"
 
@@ -54,6 +56,7 @@ class GrantOfficeDay:
 class GrantOfficePlan(OfficeFileModel):
     ends_at: datetime
     sitting_place: str
+    calls: tuple[dict[str, str], ...] = ()
     opinions: dict[Literal["recommended", "not-recommended"], tuple[str, ...]]
     comments: dict[int, str]
     refusals: dict[Literal["check", "vote"], str]
@@ -80,3 +83,9 @@ class GrantOfficePlan(OfficeFileModel):
 @cache
 def load_grant_office_plan() -> GrantOfficePlan:
     return GrantOfficePlan.model_validate(load_bundled_yaml(Path(__file__).with_name("grant_office.yaml")))
+
+
+@cache
+def load_competition_plan() -> GrantOfficePlan:
+    own = load_bundled_yaml(Path(__file__).with_name("competition.yaml"))
+    return GrantOfficePlan.model_validate({**dict(load_grant_office_plan()), **own})

@@ -9,13 +9,14 @@ from reglament.demo.demonstration import DemoSession
 from reglament.demo.filling.jobs import FillingJob, FillingWork
 from reglament.demo.filling.schemas import MAX_SAMPLE_CASE_COUNT
 from reglament.demo.periods import StoryPeriod, StoryWithOffice
+from reglament.demo.stories.competition import enter_competition, fill_competition
 from reglament.demo.stories.evaluation.filling import fill_evaluations
 from reglament.demo.stories.grant import GrantStoryPlayback
 from reglament.demo.stories.grant_office import fill_grant_office
 from reglament.demo.stories.onlookers import WatchedGrant, prepare_watched_grant
 from shared.texts.languages import Language
 
-Story = Literal["grant", "sitting", "evaluation", "office", "complaint", "operators"]
+Story = Literal["grant", "sitting", "evaluation", "office", "complaint", "operators", "competition"]
 StoryState = Literal["new", "filling", "ready", "failed"]
 OFFICE_STORY_CASE_COUNT = 24
 """How many cases the story gives the main office, unless it has been filled with another number."""
@@ -25,6 +26,7 @@ OFFICE_STORY_CASE_COUNT = 24
 class StoryOpener:
     demo: DemoSession
     watched_grant: WatchedGrant | None = None
+    is_competition_filled: bool = False
 
     async def get_state(self, story: Story) -> StoryState:
         """The first story is always ready, because it needs no cases."""
@@ -32,9 +34,7 @@ class StoryOpener:
             return "filling"
         if story == "office" and (filling := await self.demo.filler.load_filling_status()):
             return "ready" if filling.state == "ended" else filling.state
-        if story == "grant" or (
-            self.watched_grant if story == "operators" else await self._get_period(story).is_filled()
-        ):
+        if await self._is_filled(story):
             return "ready"
         return "failed" if story in self.demo.jobs.latest else "new"
 
@@ -52,6 +52,8 @@ class StoryOpener:
         elif state == "ready":
             if not self.demo.jobs.running:  # Otherwise its people work at the story's own time meanwhile.
                 await self._get_period(staff).enter()
+                if story == "competition":
+                    await enter_competition(self.demo.clock)
         elif story == "office":
             filling = await self.demo.filler.load_filling_status()
             cases = filling.checkpoint.cases if filling else OFFICE_STORY_CASE_COUNT
@@ -59,17 +61,29 @@ class StoryOpener:
         else:
             self.demo.jobs.start(story, operator, self._get_filling_work(story, accounts))
 
+    async def _is_filled(self, story: Story) -> bool:
+        if story == "operators":
+            return self.watched_grant is not None
+        if story == "competition":
+            return self.is_competition_filled
+        return story == "grant" or await self._get_period(story).is_filled()
+
     def _get_period(self, story: StoryWithOffice) -> StoryPeriod:
         return StoryPeriod(self.demo.clock, story)
 
     def _get_filling_work(self, story: Story, accounts: dict[str, str]) -> FillingWork:
         work: dict[Story, FillingWork] = {
             "sitting": partial(fill_grant_office, self.demo.clock),
+            "competition": self._fill_competition,
             "evaluation": self._fill_evaluations,
             "complaint": partial(self.demo.filler.fill_example_office, MAX_SAMPLE_CASE_COUNT, []),
             "operators": partial(self._prepare_watched_grant, accounts),
         }
         return work[story]
+
+    async def _fill_competition(self, operator: Client, job: FillingJob) -> None:
+        await fill_competition(self.demo.clock, operator, job)
+        self.is_competition_filled = True
 
     async def _fill_evaluations(self, operator: Client, job: FillingJob) -> None:
         await self._get_period("evaluation").set_time(await fill_evaluations(self.demo.clock, operator, job))

@@ -11,7 +11,10 @@ import pytest_asyncio
 from reglament.client.client import Client
 from reglament.demo import playback
 from reglament.demo.clock_reservation import reserve_demo_clock
+from reglament.demo.filling.staff import LoggedInDemoClients
+from reglament.demo.stories.competition import CompetitionSender
 from reglament.demo.stories.grant_office import GrantOfficeSender
+from reglament.demo.stories.grant_office_plan import load_competition_plan
 from services.notification.queues.sweep import escalate_overdue_actions
 from shared.telemetry.recording import record_spans
 from tests.browser.demo.sample_stories import SAMPLE_SIZES, WHOLE_SIZES, StorySizes, shorten_stories
@@ -190,3 +193,17 @@ async def test_complaint_story_fills_without_the_main_office(
     assert page.select("a[href*=/cases/]")
     assert len(await list_register(await log_in(installation, "example-head"))) == sizes.example_office_applications
     assert (await installation.http.get(f"{DEMONSTRATION}/office")).json()["filling"] is None
+
+
+async def test_competition_story_leaves_its_sitting_to_the_visitor(
+    installation: Installation, module_visitors: Visitors
+) -> None:
+    page = await open_story(module_visitors, "competition-member")
+    await page.follow("main a[href*=/sittings/]")
+    assert "Сушка кумыса" in page.read()
+    rows = await list_register(await log_in(installation, "competition-head"))
+    assert Counter(row["outcome"] for row in rows) == {"granted": 2, "running": 4}
+    after_restart = CompetitionSender(
+        "competition", load_competition_plan(), LoggedInDemoClients(installation.operator)
+    )
+    assert await after_restart.has_last_sitting_begun()
