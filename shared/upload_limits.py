@@ -8,6 +8,8 @@ MAX_DOCUMENT_MEGABYTES = 20
 """The limit for one file of a document, such as a scan that is attached to an application."""
 MAX_CONTRACT_SCAN_MEGABYTES = 60
 """The limit for all files of a signed contract's scan together. `MAX_DOCUMENT_MEGABYTES` also applies to each file."""
+MAX_STANDARD_TERMS_MEGABYTES = 2
+"""The limit for an office's standard terms. Every contract stores a copy."""
 MAX_PROTOCOL_SCAN_MEGABYTES = 60
 """The limit for all scanned files that one request adds to a sitting's protocol."""
 MAX_ACT_ARCHIVE_MEGABYTES = 5

@@ -1047,7 +1047,7 @@ class CallGrant(TypedDict):
     paid: str
     paid_on: str | None
     report_by: str | None
-    is_report_handed_in: bool
+    report_state: Literal["waiting", "due", "returned", "handed-in", "breached", "met", "excused", "settled"] | None
     repaid: str
     owed: str
     is_revoked: bool
@@ -1637,6 +1637,12 @@ class JournalEntriesPage(TypedDict):
 
 
 @final
+class StandardTermsResponse(TypedDict):
+    pages: int
+    uploaded_at: str | None
+
+
+@final
 class SittingListItem(TypedDict):
     id: str
     body: str
@@ -2087,7 +2093,7 @@ class OfficeRoleResponse(TypedDict):
 
 @final
 class StoryResponse(TypedDict):
-    code: Literal["grant", "sitting", "evaluation", "office", "complaint", "operators"]
+    code: Literal["grant", "sitting", "evaluation", "office", "complaint", "operators", "competition"]
     state: Literal["new", "filling", "ready", "failed"]
     done: int
     total: int
@@ -3160,6 +3166,13 @@ class RuleCase(TypedDict):
     paragraph: str | None
 
 
+@final
+class NumberRange(TypedDict):
+    min: int
+    max: int
+    whole: bool
+
+
 CalculationRule = TypedDict("CalculationRule", {
     "paragraph": str | None,
     "assumed": bool,
@@ -3168,6 +3181,7 @@ CalculationRule = TypedDict("CalculationRule", {
     "for": str | None,
     "value": str | None,
     "cases": list[RuleCase],
+    "range": NumberRange | None,
 })
 
 
@@ -3714,6 +3728,12 @@ class GuideBenefitResponse(TypedDict):
 
 
 @final
+class GuideNumberResponse(TypedDict):
+    title: TrilingualName
+    value: str
+
+
+@final
 class GuideIncomeLimitResponse(TypedDict):
     tenge: str | None
     percent: int
@@ -3743,6 +3763,7 @@ class ServiceGuideResponse(TypedDict):
     awards_sum: bool
     ceiling: str | None
     fee: str | None
+    numbers: list[GuideNumberResponse]
     income_limit: GuideIncomeLimitResponse | None
     time_limit: GuideTimeLimitResponse | None
     stages: list[GuideStageResponse]
@@ -3767,6 +3788,9 @@ class ProcedureValuesResponse(TypedDict):
     version: int | None
     since: str
     for_list: bool
+    has_calls: bool
+    awards_sum: bool
+    has_contract: bool
     mci: str | None
     values: dict[str, OpenJson]
     lines: dict[str, ValueLineResponse]
@@ -5292,6 +5316,8 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/commission/v1/payments/{provider}/statement/entries"], /, *, provider: PathValue, figure: QueryValue = None, year: QueryValue = None, procedure: QueryValue = None, benefit: QueryValue = None, month: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None) -> JournalEntriesPage: ...
         @overload
+        async def read(self, route: Literal["/api/commission/v1/procedures/{act}/{procedure}/standard-terms"], /, *, act: PathValue, procedure: PathValue) -> StandardTermsResponse: ...
+        @overload
         async def read(self, route: Literal["/api/commission/v1/sittings"], /, *, body: QueryValue = None, mine: QueryValue = None, unfinished: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None) -> PageSittingListItem: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/sittings/{sitting}"], /, *, sitting: PathValue) -> SittingResponse: ...
@@ -5534,6 +5560,8 @@ class TypedRoutes:
         async def post(self, route: Literal["/api/commission/v1/orders/lists/{application}/outcomes"], /, *, application: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
         @overload
         async def post(self, route: Literal["/api/commission/v1/orders/pay-lists/{provider}/{number}/outcomes"], /, *, provider: PathValue, number: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
+        @overload
+        async def post(self, route: Literal["/api/commission/v1/procedures/{act}/{procedure}/standard-terms"], /, *, act: PathValue, procedure: PathValue, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
         @overload
         async def post(self, route: Literal["/api/commission/v1/sittings"], /, **request: Unpack[RequestParts]) -> CommandAcceptedResponse: ...
         @overload

@@ -17,6 +17,7 @@ from services.portal.identity.account import CONTACT_FORM_INPUT, show_contact_fo
 from services.portal.identity.second_factor import render_second_factor_step
 from services.portal.offices.contacts import OFFICE_CODE_INPUT_NAME, show_office_form_after_login
 from services.portal.offices.selection.pages import SELECTION_FORM_INPUT, show_selection_again
+from services.portal.regulations.estimate import APPLY_INPUT_NAME, apply_with_estimate
 from services.portal.regulations.region.pages import (
     SIGNED_FORM_STATE_INPUT_NAME,
     restore_regional_values_form_after_login,
@@ -105,6 +106,8 @@ async def _restore_interrupted_form(
     """
     visit.is_form_restored = bool(saved_input)
     try:
+        if APPLY_INPUT_NAME in saved_input:
+            return await apply_with_estimate(visit, saved_input)
         if SIGNED_FORM_STATE_INPUT_NAME in saved_input:
             return await restore_regional_values_form_after_login(visit, saved_input)
         if SIGNED_AGENCY_NAME_INPUT_NAME in saved_input:

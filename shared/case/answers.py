@@ -38,7 +38,12 @@ def collect_answers_by_step(case: Case) -> dict[str | None, dict[str, str]]:
 
 
 def _collect_applicants_answers(case: Case) -> dict[str, str]:
-    form, project = case.procedure.form, case.registered.project
+    return {path: text for path, text in collect_form_answers(case).items() if case.procedure.form.find_field(path)}
+
+
+def collect_form_answers(case: Case) -> dict[str, str]:
+    """Return the applicant's plain and typed answers, after corrections."""
+    project = case.registered.project
     answers = {**project.model_dump(exclude={"other"}), **project.other}
     answers |= {
         name.removeprefix("project."): text
@@ -46,7 +51,7 @@ def _collect_applicants_answers(case: Case) -> dict[str, str]:
         if name.startswith("project.")
     }
     answers[HOUSEHOLD_ROWS_CODE] = str(len(case.household) + 1)
-    return {path: text for path, text in answers.items() if text and form.find_field(path)}
+    return {path: text for path, text in answers.items() if text}
 
 
 def is_past_last_decision(case: Case) -> bool:

@@ -2,7 +2,7 @@
 
 import hashlib
 from base64 import b64encode
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import datetime
 from io import BytesIO
 from typing import NamedTuple
@@ -46,8 +46,7 @@ def verify_embedded_signatures(file: bytes, revocation_lists: Iterable[bytes] = 
         proofs = [_read_signature_evidence(attachments, index) for index in indexes]
     except (PyPdfError, *ASN1_PARSE_ERRORS) as error:
         raise SignatureDoesNotMatchText from error
-    pages = file.partition(PDF_END_MARKER)[0] + PDF_END_MARKER
-    found = EmbeddedSignatures([], hashlib.sha256(pages).hexdigest() in text, [])
+    found = EmbeddedSignatures([], any(digest in text for digest in _iter_revision_digests(file)), [])
     embedded_lists = (content for name, content in attachments.items() if name.endswith(".crl"))
     lists = {hashlib.sha256(content).hexdigest(): content for content in (*embedded_lists, *revocation_lists)}
     for proof in proofs:
@@ -56,6 +55,14 @@ def verify_embedded_signatures(file: bytes, revocation_lists: Iterable[bytes] = 
         else:
             found.signatures.append(proof.verify_at_signing_time(text, lists))
     return found
+
+
+def _iter_revision_digests(file: bytes) -> Iterator[str]:
+    """The signed file is the first revision, or a later one if an annex was joined to it."""
+    digest = hashlib.sha256()
+    for part in file.split(PDF_END_MARKER)[:-1]:
+        digest.update(part + PDF_END_MARKER)
+        yield digest.hexdigest()
 
 
 def _read_signature_evidence(attachments: dict[str, bytes], index: int) -> DigitalSignatureEvidence:

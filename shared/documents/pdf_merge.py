@@ -1,6 +1,6 @@
-"""Appends a signature page to a signed PDF without changing the bytes that were signed.
+"""Appends pages to a rendered PDF without changing its bytes: a signature page, or an uploaded annex.
 
-The page's structure tree is merged into the document's (ISO 32000-1, 14.7), so that screen readers read both.
+A signature page's structure tree is merged into the document's (ISO 32000-1, 14.7), so that screen readers read both.
 """
 
 import re
@@ -31,6 +31,19 @@ def append_pdf_pages(document: bytes, sheet: bytes) -> bytes:
     for key in ("/Names", "/AF"):
         if key in added:
             root[NameObject(key)] = added.raw_get(key)
+    return _add_changed_objects(document, writer)
+
+
+def append_annex(document: bytes, annex: bytes) -> bytes:
+    """`annex` comes from `prepare_annex`. Another program made its pages, so the result no longer claims to be PDF/A."""
+    writer = PdfWriter(_NamedBytesIO(document), incremental=True)
+    for page in PdfReader(BytesIO(annex)).pages:
+        writer.add_page(page)
+    del writer.root_object["/Metadata"]
+    return _add_changed_objects(document, writer)
+
+
+def _add_changed_objects(document: bytes, writer: PdfWriter) -> bytes:
     return document + build_pdf_incremental_update(
         document, {ref.idnum: _serialise_pdf_object(ref.get_object()) for ref in writer.list_objects_in_increment()}
     )

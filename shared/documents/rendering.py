@@ -22,6 +22,7 @@ from shared.contracts.offices import OfficeDetailsSet
 from shared.documents.compiler_processes import MAX_IDLE_PROCESSES, compile_in_subprocess
 from shared.documents.fonts import list_font_folders, replace_unprintable_characters
 from shared.documents.letterhead import build_office_template_values
+from shared.documents.pdf_merge import append_annex
 from shared.documents.templates import (
     CURRENT_TEMPLATE_VERSION,
     DocumentTemplate,
@@ -52,6 +53,7 @@ class PdfDocument:
     - `template_version`: the version of the built-in templates.
     - `office`: the office that issues the document, if it is not the provider.
     - `office_details`: that office's address, hours and telephone.
+    - `annex`: a PDF whose pages follow the document's own.
     """
 
     kind: str
@@ -65,6 +67,7 @@ class PdfDocument:
     template_version: int = CURRENT_TEMPLATE_VERSION
     office: str | None = None
     office_details: OfficeDetailsSet | None = None
+    annex: bytes | None = None
 
     @property
     def number(self) -> str | None:
@@ -118,7 +121,7 @@ def _render_pdf_with_compiler(
     result = compiler(CompileJob(text, _serialize_template_inputs(document), timestamp, root, list_font_folders()))
     if isinstance(result, CompileError):
         raise InvalidRegulation([_convert_typst_error(path, result)])
-    return result
+    return append_annex(result, document.annex) if document.annex else result
 
 
 def _convert_typst_error(path: Path, error: CompileError) -> RegulationFileFault:

@@ -9,14 +9,16 @@ from typing import Any
 
 from shared.case.money.benefit_texts import describe_benefit
 from shared.contracts.commission import Giving
+from shared.documents.deal import build_deal_values
 from shared.documents.rendering import PdfDocument, render_sample_pdf
 from shared.documents.requisites import (
     LEGAL_ACT_PARTY_DETAILS_FILE,
     read_party_details_from_act_folder,
     read_party_details_from_operator_file,
 )
+from shared.documents.sample_answers import build_sample_answers
 from shared.documents.templates import DOCUMENT_KINDS, list_legal_act_templates
-from shared.documents.values import to_bilingual_text
+from shared.documents.values import format_date_in_kazakh_and_russian, to_bilingual_text
 from shared.procedure.act import RegulationEdition
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE, BenefitDefinition
 from shared.procedure.checks import RegulationFault
@@ -44,6 +46,10 @@ STEP_KIND_BY_REPORT_DOCUMENT = {"report": "report", "income": "compute-income"}
 def build_sample_document(edition: RegulationEdition, kind: str) -> PdfDocument:
     """Build a sample document of this kind, adapted to the procedure in this edition of the regulation."""
     values, overrides = _load_sample_values()[kind], _build_sample_values_from_procedure(edition, kind)
+    if kind == "contract":
+        answers = build_sample_answers(edition.procedure.form, SAMPLE_DATE)
+        values = values | build_deal_values(edition, answers, SAMPLE_DATE, "")
+        values["day"] = format_date_in_kazakh_and_russian(SAMPLE_DATE)
     prefix = edition.procedure.provider.number_prefix
     numbers = {
         name: values[name].replace(SAMPLE_NUMBER_PREFIX, prefix)

@@ -130,6 +130,14 @@ class LegalAct(RegulationModel):
         until = self.in_force.until
         return until is not None and until <= self.get_local_date(now)
 
+    def has_office_per_settlement(self, procedure: Procedure) -> bool:
+        """Return whether any step of the procedure is done by an office that exists separately in each settlement."""
+        named = (
+            step.office if isinstance(step.office, tuple) else [step.office] for _, step in procedure.steps.values()
+        )
+        codes = {code for offices in named for code in offices}
+        return any(office.per_unit and code in codes for code, office in self.offices.items())
+
     def get_role_scope_for_office(self, code: str, unit: str | None) -> str:
         """Return the scope string that ties an official's role to this office.
 

@@ -419,6 +419,10 @@ commission:
   POST /results/{application}/registration: provider-officials secretary
   POST /results/{application}/signature: provider-officials secretary
 
+  GET /procedures/{act}/{procedure}/sample-contract: operator
+  GET /procedures/{act}/{procedure}/standard-terms: operator
+  POST /procedures/{act}/{procedure}/standard-terms: operator
+  POST /procedures/{act}/{procedure}/standard-terms/removal: operator
   GET /contracts/{application}: contract-readers
   GET /contracts/{application}/paper: contract-readers
   GET /contracts/{application}/scan: contract-readers no-example

@@ -42,6 +42,7 @@ UNLISTED_COMMANDS = {
     r"intake/v1/(applications|register.*|incomplete-packages)/searches": "it is a POST only to keep the search text out of URLs",
     r"intake/v1/acts(/checks)?": "an act is uploaded as an archive, on its own page",
     r"intake/v1/procedures/.*/(amendments|values/checks)": "a procedure's values are checked and amended on their own page",
+    r"commission/v1/procedures/.*/standard-terms.*": "a contract's standard terms have their own page",
     r"intake/v1/calendars/{name}/amendments": "the calendar has its own page, with a preview",
     r"intake/v1/providers/{provider}/policies/{name}": "policies are switched on their own page",
     r"intake/v1/providers/{provider}/(imports|spendings).*": "an import of old work has its own page",
@@ -66,6 +67,7 @@ PREFILLED_FIELDS = {
 }
 PREFILLED_FIELDS |= {"announcement", "wanted", "must_be_delivered", "with_expert", "of"}
 PREFILLED_FIELDS |= {"replaces", "version_seen", "must_differ", "confirms_receipt"}
+PREFILLED_FIELDS |= {"only_own_units", "estimated"}
 """Fields that the user never fills in, because the available command supplies them."""
 FIELDS_WITH_OWN_PAGE = {"values", "also_values"}
 """Fields that a command's form leaves to a page that has its own texts."""

@@ -195,6 +195,7 @@ SAMPLE_PAGES = (
     SamplePage("figure", "operator", "/services/sozak-2015/hardship/set-figure?item=mci"),
     SamplePage("assistance-taken-over", "operator", "/services/sozak-2015/hardship/take-over-act"),
     SamplePage("act-taken-over", "operator", f"/services/{PROCEDURE}/take-over-act"),
+    SamplePage("contract-text", "operator", "/acts/ulytau-2026/new-business-ideas/contract-text"),
     SamplePage("values", "operator", "/acts/ulytau-2026/new-business-ideas/values"),
     SamplePage("staff-table", "operator", "/people/import-staff"),
     SamplePage("not-found", "", "/nowhere", 404),

@@ -24,7 +24,7 @@ ALL_COUNTER_CASES = [
     (code, name)
     for code in sorted(load_all_editions())
     for name in sorted(find_example_case_files(code))
-    if not name.startswith("portal-") and not code.startswith("example-2026/")
+    if not name.startswith("portal-") and not code.startswith("example-")
 ]
 """All example cases of real acts that start at the counter. Online filing is covered by test_filing.py."""
 CASE_WITHOUT_JAVASCRIPT = ("karaganda-2019/new-business-ideas", "granted")

@@ -15,6 +15,10 @@ The benefit of a list of recipients, which belongs to many people: >
   RecipientListPayment.RecipientListRecalculated.added ShareChanged.returned_sum
   RecipientListPayment.RecipientListPaid.sum ShareChanged.sum ShareConfirmed.sum StoredApplicationRegistration.what
 
+The procedure and the digest of an office's standard terms: >
+  StandardTerms.Started.procedure StandardTerms.Uploaded.digest GrantContract.ContractDrafted.standard_terms
+  GrantContract.ContractRedrafted.standard_terms
+
 The path of a payment order, its provider and the codes of its procedures: >
   ContractPaymentReturned.order PayListDrawn.lines PayListDrawn.order PayListDrawn.provider PaymentConfirmed.order
   PaymentOutcomes.OutcomeReported.order ShareConfirmed.order

@@ -148,6 +148,7 @@ EXPECTED_ACTIONS = {
     ],
 }  # fmt: skip
 EXPECTED_CONTRACT_PARTIES = {
+    "example-grants-2026/innovation": ("provider", "applicant"),
     "example-2026/competition": ("provider", "applicant"),
     "karaganda-2019/new-business-ideas": ("provider", "financial-agency", "applicant"),
     "karaganda-2019/innovation-projects": ("provider", "national-institute", "applicant"),
@@ -212,8 +213,8 @@ GRANT_PROCEDURES = sorted(code for code, e in EDITIONS.items() if "amount" in e.
 class TestGrantProcedures:
     def test_form_and_documents_from_the_service_standard_are_marked_assumed(self, code: str) -> None:
         procedure = EDITIONS[code].procedure
-        has_standard = not EDITIONS[code].act.example
-        assert any(entry.assumed for entry in procedure.documents) == procedure.form.assumed == has_standard
+        is_in_own_text = EDITIONS[code].act.code == "example-2026"
+        assert any(entry.assumed for entry in procedure.documents) == procedure.form.assumed != is_in_own_text
 
     def test_form_schema_is_valid_and_takes_the_amount_as_decimal_text(self, code: str) -> None:
         schema = EDITIONS[code].procedure.form.project

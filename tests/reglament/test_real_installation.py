@@ -204,8 +204,11 @@ class TestExampleAct:
             listed = [*await Client(http).get("/procedures"), *await operator.get("/acts")]
             examples = [act for act in await operator.get("/acts", examples="true") if act["example"]]
             commands = await operator.get("/procedures/example-2026/hardship/commands")
-        assert not [entry["code"] for entry in listed if entry["code"].startswith(("example-2026", "social-code-2026"))]
-        assert [(act["code"], act["published"]) for act in examples] == [("example-2026", False)]
+        assert not [entry["code"] for entry in listed if entry["code"].startswith(("example-", "social-code-2026"))]
+        assert [(act["code"], act["published"]) for act in examples] == [
+            ("example-2026", False),
+            ("example-grants-2026", False),
+        ]
         assert [command["name"] for command in commands] == ["take-over-act"]
 
     async def test_copy_of_the_example_is_the_operators_own(self, installation: SystemProcess) -> None:

@@ -21,6 +21,7 @@ from services.intake.regulations.lint.calls import find_application_periods_clos
 from services.intake.regulations.lint.finding import ProcedureLintInput
 from services.intake.regulations.lint.hearing import find_time_limits_too_short_for_hearing
 from services.intake.regulations.lint.notes import find_yaml_lines_marked_as_copied
+from services.intake.regulations.lint.ranking import find_ranking_due_too_early
 from services.intake.regulations.lint.report import LintReport, lint_procedure, load_procedures_for_lint
 from services.intake.regulations.lint.signs import find_unprintable_characters_in_act
 from shared.procedure.checks import RegulationFault
@@ -55,6 +56,7 @@ def lint_legal_acts(folder: Path | None, show_coverage: bool, as_json: bool) -> 
     bad_citations = [(text.code, *where) for text in procedure_texts for where in coverage.find_invalid_citations(text)]
     conflicts = [str(fault) for fault in _find_conflicts_with_installed_legal_acts(by_act)] if folder else []
     late = _describe_warnings(procedure_texts, find_application_periods_closing_late)
+    late += _describe_warnings(procedure_texts, find_ranking_due_too_early)
     no_room = _describe_warnings(procedure_texts, find_time_limits_too_short_for_hearing)
     unreviewed_notes = [note for act in acts for note in find_yaml_lines_marked_as_copied(act)]
     unprintable = [str(fault) for act in acts for fault in find_unprintable_characters_in_act(act)]

@@ -1,16 +1,21 @@
 """The commands that are available on a grant contract."""
 
-from collections.abc import AsyncIterator, Collection
+from collections.abc import AsyncIterator, Mapping
+from typing import Any
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.confirmation.handlers import is_confirmation_required
 from services.commission.contract import api, handlers
 from services.commission.contract.domain import GrantContract
+from services.commission.contract.refusals import SignatoryNotNamed
 from services.commission.contract.requisites import (
     ContractPartyDetails,
     build_missing_party_details_error,
+    is_company,
     is_missing_account_queued,
+    lacks_signatory,
 )
+from services.commission.contract.standard_terms.joining import find_terms_digest
 from services.commission.duties import is_account_barred_from_paying_case
 from shared.case.case import Case
 from shared.case.people.representation import can_act_for_applicant
@@ -19,6 +24,7 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
+from shared.refusal import Refused
 from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
 from shared.web.available_commands.fields import PAPER_SIGNATURE_SCHEMA
@@ -33,7 +39,8 @@ async def offer_to_enter_missing_contract_details(
     The command is shown as the caller's task if the contract lacks details that the caller should enter. An applicant
     who filed online enters their own bank account, so that is not the head's task.
     """
-    if contract.signatures or contract.end_state or not (contract.incomplete or contract.entered_requisites):
+    has_details = contract.incomplete or contract.entered_requisites or is_company(case)
+    if contract.signatures or contract.end_state or contract.in_force or not has_details:
         return []
     is_head = caller.has_role(Role.HEAD, provider=case.registered.provider)
     if not (is_head or case.registered.channel == "paper" or can_act_for_applicant(case, caller, work.now)):
@@ -48,6 +55,8 @@ async def offer_to_enter_missing_contract_details(
     if await is_missing_account_queued(work, case, contract.incomplete):
         awaited.discard(APPLICANT_PARTY_CODE)
     is_due = bool(awaited & set(contract.incomplete))
+    if APPLICANT_PARTY_CODE in own and not is_head and lacks_signatory(case, contract.entered_requisites):
+        is_due = True
     if not (is_due or schema["properties"]):
         return []
     command = CandidateCommand(
@@ -64,15 +73,22 @@ async def offer_to_enter_missing_contract_details(
 
 
 async def _describe_wait_for_confirmation(
-    work: UnitOfWork, case: Case, caller: Caller, parties: Collection[str], language: Language
+    work: UnitOfWork, case: Case, caller: Caller, parties: Mapping[str, Any], language: Language
 ) -> dict[str, str]:
     """Say that an account entered by an official will wait. The other parties' details take effect at once."""
-    if APPLICANT_PARTY_CODE not in parties or can_act_for_applicant(case, caller, work.now):
+    asked = parties.get(APPLICANT_PARTY_CODE, {}).get("properties", {})
+    if "account" not in asked or can_act_for_applicant(case, caller, work.now):
         return {}
     if not await is_confirmation_required(work, case.registered.provider):
         return {}
     line = "takes_effect" if len(parties) == 1 else "account_takes_effect"
     return {line: get_choice_titles(["once-confirmed"], language)["once-confirmed"]}
+
+
+async def _describe_blanks(work: UnitOfWork, case: Case, contract: GrantContract) -> Refused | None:
+    if contract.incomplete:
+        return await build_missing_party_details_error(work, case, contract.incomplete)
+    return SignatoryNotNamed() if lacks_signatory(case, contract.entered_requisites) else None
 
 
 async def offer_contract_commands(
@@ -86,11 +102,10 @@ async def offer_contract_commands(
         contract.terms,
         ("contract", f"{COMMISSION_API_PREFIX}/contracts/{contract.terms.application}/paper"),
     )
-    blanks = (
-        await build_missing_party_details_error(work, case, contract.incomplete)
-        if contract.incomplete and not contract.signatures
-        else None
-    )
+    blanks = None if contract.signatures else await _describe_blanks(work, case, contract)
+    is_head = caller.has_role(Role.HEAD, provider=case.registered.provider)
+    if is_head and not contract.signatures and contract.standard_terms != await find_terms_digest(work, case.edition):
+        yield CandidateCommand("update-contract-terms", handlers.complete_contract, path_params, {"requisites": {}})
     for party in terms.parties:
         if party not in contract.signatures and caller.has_role(SIGNER_ROLE_BY_CONTRACT_PARTY[party]):
             preset_fields = {"party": party, **digest, **time_fields}

@@ -18,6 +18,9 @@ class PartyRequisitesInput(Command):
     bin: Annotated[str, Field(max_length=64), AfterValidator(parse_bin)] | None = None
     address: PartyDetailText | None = None
     account: str | None = Field(None, max_length=64, description="IBAN", examples=["KZ86125KZT5004100100"])
+    signatory: PartyDetailText | None = Field(
+        None, description="The post and name of who signs for an applicant that is a company"
+    )
 
 
 EnteredPartyDetails = Annotated[

@@ -5,9 +5,11 @@ from datetime import datetime
 from typing import Any
 
 from services.commission.contract.domain import GrantContract
+from shared.case.answers import collect_form_answers
 from shared.case.case import Case
 from shared.case.competition import find_competition_lot
 from shared.case.people.representation import get_representative_name, list_representatives
+from shared.documents.deal import build_deal_values
 from shared.documents.published import LegalActDocumentSettings
 from shared.documents.rendering import PdfDocument
 from shared.documents.requisites import find_party_official_details
@@ -16,9 +18,11 @@ from shared.documents.values import (
     build_applicant_template_values,
     build_signature_line_values,
     format_amount_in_words,
+    format_date_in_case_time_zone,
     to_bilingual_text,
 )
 from shared.identity.roles import Role
+from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names, get_signer_title
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 from shared.texts.amounts import format_money
@@ -55,6 +59,10 @@ def build_contract_document(
             for party, name in parties.items()
         ],
         "signed": signatures,
+        "day": format_date_in_case_time_zone(case, at),
+        **build_deal_values(
+            case.edition, collect_form_answers(case), case.calendar.to_local_date(case.applied_at), amount
+        ),
     }
     if (held := case.registered.held) and held.contracted:
         earlier = ", ".join(predecessor.number for predecessor in case.registered.predecessors)
@@ -72,7 +80,7 @@ def build_signature_blocks(
     """Return the contract's signature blocks in signing order. A representative appears under their own name."""
     names, roles = (
         {**parties, APPLICANT_PARTY_CODE: build_applicant_template_values(case)["name"]},
-        {p: _get_signer_role_title(case, p) for p in parties},
+        {p: _get_signer_role_title(case.edition, p) for p in parties},
     )
     applicant_signature = contract.signatures.get(APPLICANT_PARTY_CODE)
     for representative in list_representatives(case):
@@ -94,17 +102,17 @@ def build_signature_blocks(
     ]
 
 
-def _get_signer_role_title(case: Case, party: str) -> BilingualText:
-    return to_bilingual_text(get_signer_title(case.edition, SIGNER_ROLE_BY_CONTRACT_PARTY[party]))
+def _get_signer_role_title(edition: RegulationEdition, party: str) -> BilingualText:
+    return to_bilingual_text(get_signer_title(edition, SIGNER_ROLE_BY_CONTRACT_PARTY[party]))
 
 
 def _build_contract_party_details(
     case: Case, document_settings: LegalActDocumentSettings, party: str, signed_by: str | None, added: Mapping[str, str]
 ) -> dict[str, Any]:
-    role = _get_signer_role_title(case, party)
     if party == APPLICANT_PARTY_CODE:
+        role = _get_signer_role_title(case.edition, party)
         applicant = build_applicant_template_values(case)
-        signs = {"name": applicant["name"], "role": role}
+        signs = {"name": added.get("signatory") or applicant["name"], "role": role}
         return {
             "party": party,
             **applicant,
@@ -112,8 +120,20 @@ def _build_contract_party_details(
             "account": added.get("account"),
             "signs": signs,
         }
-    requisites = find_party_official_details(case.edition, party, document_settings.requisites)
-    name = requisites.name or (case.procedure.provider.title if party == "provider" else None)
+    return describe_organisation(case.edition, document_settings, party, signed_by, added)
+
+
+def describe_organisation(
+    edition: RegulationEdition,
+    settings: LegalActDocumentSettings,
+    party: str,
+    signed_by: str | None,
+    added: Mapping[str, str],
+) -> dict[str, Any]:
+    """Return the template values of a party other than the applicant."""
+    role = _get_signer_role_title(edition, party)
+    requisites = find_party_official_details(edition, party, settings.requisites)
+    name = requisites.name or (edition.procedure.provider.title if party == "provider" else None)
     number, added_name = requisites.bin or added.get("bin"), added.get("name")
     return {
         "party": party,

@@ -111,12 +111,13 @@ class GrantContract(Aggregate):
         at: datetime
         code: Personal | None = None
         incomplete: tuple[str, ...] = ()
+        standard_terms: Digest | None = None
 
     class ContractRedrafted(Aggregate.Event, SensitiveModel):
         """The unsigned contract was drafted again, because a party's details (such as the bank account) changed.
 
         `requisites` is JSON with all details entered by hand, by party. `incomplete` names the parties whose details
-        are still missing.
+        are still missing. `standard_terms` identifies the office's terms that are joined to the document.
         """
 
         terms: GrantContractTerms
@@ -126,6 +127,7 @@ class GrantContract(Aggregate):
         incomplete: tuple[str, ...]
         code: Personal
         at: datetime
+        standard_terms: Digest | None = None
 
     class SignedByParty(Aggregate.Event):
         party: str
@@ -204,10 +206,12 @@ class GrantContract(Aggregate):
         at: datetime,
         code: Personal | None = None,
         incomplete: tuple[str, ...] = (),
+        standard_terms: Digest | None = None,
     ) -> None:
         self.application, self.terms, self.text, self.digest = terms.application, terms, text, digest
         self.channel, self.applicant, self.code = channel, applicant, code
         self.incomplete, self.drafted_at = incomplete, [at]
+        self.standard_terms = standard_terms
         self.requisites: Personal | None = None
         self.signatures: dict[str, ContractSignature] = {}
         self.signed_at: dict[str, datetime] = {}
@@ -232,13 +236,19 @@ class GrantContract(Aggregate):
             raise ContractAlreadySigned
 
     def redraft_contract(
-        self, file: Digest, code: Personal, requisites: Personal, incomplete: tuple[str, ...], at: datetime
+        self,
+        file: Digest,
+        code: Personal,
+        requisites: Personal,
+        incomplete: tuple[str, ...],
+        at: datetime,
+        standard_terms: Digest | None = None,
     ) -> None:
         """Replace the contract's document, and with it the text to sign. This is possible until the first signature."""
         self.require_unsigned()
         terms = self.terms.model_copy(update={"file": file})
         text = terms.text_to_sign
-        self._record_contract_redrafted(terms, text, digest_of(text), requisites, incomplete, code, at)
+        self._record_contract_redrafted(terms, text, digest_of(text), requisites, incomplete, code, at, standard_terms)
 
     def sign_contract_as_party(
         self, party: str, by: UUID, digest: str, at: datetime, *, represents: bool = False
@@ -385,9 +395,11 @@ class GrantContract(Aggregate):
         incomplete: tuple[str, ...],
         code: Personal,
         at: datetime,
+        standard_terms: Digest | None,
     ) -> None:
         self.terms, self.text, self.digest, self.code = terms, text, digest, code
         self.requisites, self.incomplete = requisites, incomplete
+        self.standard_terms = standard_terms
         self.drafted_at.append(at)
 
     @event(SignedByParty)

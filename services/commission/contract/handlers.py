@@ -35,6 +35,7 @@ from services.commission.contract.requisites import (
     require_complete_party_details,
     require_may_enter_applicant_bank_account,
 )
+from services.commission.contract.standard_terms.joining import find_terms_digest, join_standard_terms
 from shared.case.case import Case
 from shared.case.delivery.guard import require_time_from_delivery_over
 from shared.case.delivery.requests import find_invitation_to_sign
@@ -87,7 +88,8 @@ async def draft_contracts_if_granted(
         if not await work.find_aggregate(GrantContract, contract_stream_id(case.application))
     ]
     documents = [
-        _prepare_contract_document(issuer, d, get_contract_sum(d.case), protocol_number, at, version=1) for d in drafts
+        await _prepare_contract_document(work, issuer, d, get_contract_sum(d.case), protocol_number, at, version=1)
+        for d in drafts
     ]
     for requisites, stored in zip(drafts, await issuer.store_documents(work, documents), strict=True):
         case = requisites.case
@@ -101,15 +103,20 @@ async def draft_contracts_if_granted(
             edition=case.digest,
             file=stored.digest,
         )
-        work.save_aggregate(_create_contract(terms, requisites, stored, at))
+        standard_terms = await find_terms_digest(work, case.edition)
+        work.save_aggregate(_create_contract(terms, requisites, stored, standard_terms, at))
 
 
 def _create_contract(
-    terms: GrantContractTerms, requisites: ContractPartyDetails, stored: StoredDocument, at: datetime
+    terms: GrantContractTerms,
+    requisites: ContractPartyDetails,
+    stored: StoredDocument,
+    standard_terms: str | None,
+    at: datetime,
 ) -> GrantContract:
     channel, applicant = requisites.case.registered.channel, requisites.case.registered.applicant.account
     text, incomplete = terms.text_to_sign, requisites.list_parties_with_missing_details()
-    return GrantContract(terms, text, digest_of(text), channel, applicant, at, stored.code, incomplete)
+    return GrantContract(terms, text, digest_of(text), channel, applicant, at, stored.code, incomplete, standard_terms)
 
 
 @router.command(
@@ -163,18 +170,23 @@ async def print_latest_account_if_unsigned(work: UnitOfWork, case: Case, issuer:
 async def _redraft_contract(
     work: UnitOfWork, case: Case, contract: GrantContract, entered: ContractDetailsByParty, issuer: DocumentIssuer
 ) -> None:
-    """Draft the contract again if its details change. The applicant's account is the latest that has taken effect."""
+    """Draft the contract again if its details or the standard terms change. It has the latest account that took effect."""
     terms, settings = contract.terms, await load_act_document_settings(work, case.edition.act.code)
     entered = put_account_into_requisites(entered, await load_replaced_account(work, case))
     requisites = ContractPartyDetails(case, settings, terms.parties, entered, issuer.specimens)
     incomplete, version = requisites.list_parties_with_missing_details(), len(contract.drafted_at) + 1
-    if (entered, incomplete) != (contract.entered_requisites, contract.incomplete):
-        document = _prepare_contract_document(
-            issuer, requisites, terms.amount, terms.protocol_number, work.now, version
+    standard_terms = await find_terms_digest(work, case.edition)
+    if (entered, incomplete, standard_terms) != (
+        contract.entered_requisites,
+        contract.incomplete,
+        contract.standard_terms,
+    ):
+        document = await _prepare_contract_document(
+            work, issuer, requisites, terms.amount, terms.protocol_number, work.now, version
         )
         stored = await issuer.store_document(work, *document)
         typed = Personal(person=case.person, text=canonical(entered))
-        contract.redraft_contract(stored.digest, stored.code, typed, incomplete, work.now)
+        contract.redraft_contract(stored.digest, stored.code, typed, incomplete, work.now, standard_terms)
         work.save_aggregate(contract)
 
 
@@ -200,7 +212,8 @@ def _authorize_entering_party_details(
         raise CannotSignForAnotherParty
 
 
-def _prepare_contract_document(
+async def _prepare_contract_document(
+    work: UnitOfWork,
     issuer: DocumentIssuer,
     requisites: ContractPartyDetails,
     amount: str,
@@ -217,7 +230,7 @@ def _prepare_contract_document(
         case, requisites.settings, signers, amount, protocol_number, at, (), issuer.specimens, additions=additions
     )
     location = build_document_location("contract", case.application, version=version)
-    return DocumentToStore(case.person, document, location)
+    return DocumentToStore(case.person, await join_standard_terms(work, document), location)
 
 
 async def sign_contract(

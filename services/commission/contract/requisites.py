@@ -50,16 +50,20 @@ class ContractPartyDetails:
         if party == APPLICANT_PARTY_CODE:
             is_typed = "account" in self.entered.get(party, {})  # it stays in the form, so that a typo can be corrected
             is_given = get_applicant_bank_account(self.case, {}) and not is_typed
-            return [] if is_given or not self.case.procedure.asks_for_amount else ["account"]
+            account = [] if is_given or not self.case.procedure.asks_for_amount else ["account"]
+            return [*account, "signatory"] if is_company(self.case) else account
         details = find_party_official_details(self.case.edition, party, self.settings.requisites)
         names = ("bin", "address", "account") if party == "provider" else ("name", "bin", "address", "account")
         return [name for name in names if getattr(details, name) is None]
 
     def list_parties_with_missing_details(self) -> tuple[str, ...]:
+        """A company's signatory does not count, because released programs do not send one."""
         if self.is_specimen:
             return ()
         return tuple(
-            p for p in self.parties if set(self.list_missing_details_of_party(p)) - set(self.entered.get(p, {}))
+            p
+            for p in self.parties
+            if set(self.list_missing_details_of_party(p)) - {"signatory", *self.entered.get(p, {})}
         )
 
     def build_party_details_not_in_settings(self) -> ContractDetailsByParty:
@@ -97,6 +101,14 @@ class ContractPartyDetails:
 
     def _build_field_schema(self, party: str, name: str) -> dict[str, Any]:
         return text_field(max_length=200, default=self.entered.get(party, {}).get(name) or None)
+
+
+def is_company(case: Case) -> bool:
+    return case.registered.applicant.kind == "legal-entity"
+
+
+def lacks_signatory(case: Case, entered: ContractDetailsByParty) -> bool:
+    return is_company(case) and "signatory" not in entered.get(APPLICANT_PARTY_CODE, {})
 
 
 def get_applicant_bank_account(case: Case, entered: ContractDetailsByParty) -> str | None:

@@ -51,11 +51,12 @@ async def public_service_page(visit: PortalRequestContext) -> Response:
     act, procedure = visit.request.path_params["act"], visit.request.path_params["procedure"]
     service = await visit.api.read("/api/intake/v1/procedures/{act}/{procedure}", act=act, procedure=procedure)
     last_day = _find_last_day_of_expired_service(visit, service)
-    guide, offices, statistics, commands = await asyncio.gather(
+    guide, offices, statistics, commands, ways = await asyncio.gather(
         visit.api.read("/api/intake/v1/procedures/{act}/{procedure}/guide", act=act, procedure=procedure, on=last_day),
         visit.api.read("/api/intake/v1/offices", provider=service["provider"]),
         visit.api.read("/api/intake/v1/statistics", provider=service["provider"]),
         _fetch_commands(visit, service),
+        visit.api.read("/api/intake/v1/sessions/ways"),
     )
     begin = next((visit.signer.sign(visit.account_id, c) for c in commands if c["name"] == "begin-application"), None)
     drafts = await visit.api.read("/api/intake/v1/drafts") if "applicant" in visit.roles and not begin else []
@@ -71,6 +72,7 @@ async def public_service_page(visit: PortalRequestContext) -> Response:
         results=next((line for line in statistics["items"] if line["procedure"] == service["code"]), None),
         commands=commands,
         begin=begin,
+        ways=ways,
         drafts=[draft for draft in drafts if draft["procedure"] == service["code"]],
     )
 

@@ -21,6 +21,7 @@ guide-by-decision: {kk: "Комиссия шешеді", ru: "Решит ком�
 guide-up-to-asked: {kk: "сұраған сомаңыздан аспайды", ru: "не больше, чем вы попросите", en: "at most what you ask for"}
 guide-until-result: {kk: "Қанша уақыт алады", ru: "Сколько ждать", en: "How long it takes"}
 guide-until-decision: {kk: "Шешімге дейін", ru: "До решения", en: "Until the decision"}
+guide-after-call: {kk: "қабылдау аяқталғаннан кейін", ru: "после окончания приёма", en: "after the call has closed"}
 guide-longest: {kk: "ерекше жағдайда – {0}", ru: "в особых случаях – {0}", en: "{0} in special cases"}
 guide-bring: {kk: "Не керек", ru: "Что нужно", en: "What you need"}
 guide-documents: {kk: "{0} құжат", ru: "{0} документ|{0} документа|{0} документов", en: "{0} document|{0} documents"}
@@ -228,6 +229,79 @@ values-mci-unknown:
   en: That year's MCI has not been entered, so no tenge are shown. You enter it on the act's page.
 values-income: {kk: "Табыс шегі", ru: "Порог дохода", en: "Income threshold"}
 values-rules: {kk: "Есептегі сандар", ru: "Числа в расчёте", en: "Numbers in the calculation"}
+values-service: {kk: "Қызмет", ru: "Услуга", en: "The service"}
+value-service-title-how:
+  kk: Ол беттерде, құжаттарда және есептерде тұрады. Үш тілде де өзгертіңіз; бос қалған тілге басқа тілдегі атау қойылады.
+  ru: Оно стоит на страницах, в документах и отчётах. Измените его на всех трёх языках; в пустое поле подставится название с другого языка.
+  en: It appears on pages, in documents and in reports. Change it in all three languages; an empty field gets another language's title.
+value-first-call-how:
+  kk: Күндері әлі белгісіз болса, бос қалдырып, қабылдауды кейін актінің бетінде жариялаңыз.
+  ru: Если даты ещё не известны, оставьте поля пустыми и объявите приём позже на странице акта.
+  en: If the dates are not known yet, leave this empty and announce the call later on the act's page.
+value-call-opens: {kk: "Басталуы", ru: "Начало", en: "Opens"}
+value-call-closes: {kk: "Аяқталуы", ru: "Окончание", en: "Closes"}
+value-call-money: {kk: "Барлық жеңімпазға, теңге", ru: "На всех победителей, тенге", en: "For all winners, in tenge"}
+values-calls: {kk: "Қабылдаудың күндері мен қаражаты", ru: "Даты и деньги приёма заявлений", en: "A call's dates and money"}
+values-expertise: {kk: "Сарапшылардың өлшемшарттары", ru: "Критерии экспертов", en: "The experts' criteria"}
+values-scores: {kk: "Комиссияның өлшемшарттары", ru: "Критерии комиссии", en: "The commission's criteria"}
+values-body: {kk: "Отырыс ережелері", ru: "Правила заседания", en: "Rules of a sitting"}
+value-most-points: {kk: "Ең жоғары балл", ru: "Наибольший балл", en: "Most points"}
+value-rename: {kk: "Атауын өзгерту", ru: "Переименовать", en: "Rename"}
+value-add-criterion: {kk: "Өлшемшарт қосу", ru: "Добавить критерий", en: "Add a criterion"}
+value-quorum-how: {kk: "Құрамның үлесі, мысалы 1/2", ru: "Доля состава, например 1/2", en: "A share of the members, such as 1/2"}
+value-at-least: {kk: "кемінде", ru: "не менее", en: "at least"}
+value-more-than: {kk: "мынадан көп", ru: "более", en: "more than"}
+value-old-translation:
+  kk: "Мына тілде бұрынғы атау қалды: {0}. Оны да өзгертіңіз немесе өшіріңіз."
+  ru: "Прежнее название осталось на языке: {0}. Измените или сотрите и его."
+  en: "The former title remains in this language: {0}. Change or clear it too."
+values-contract-later:
+  kk: Өз мәндеріңіз үлгіде жарияланғаннан кейін шығады. Өз талаптарыңызды шартқа актінің бетінде қоса аласыз.
+  ru: Ваши значения появятся в образце после публикации. Свои условия можно приложить к договору на странице акта.
+  en: The sample shows your values once they are published. You can join your own terms to the contract on the act's page.
+contract-setup: {kk: "Шарттың мәтіні", ru: "Текст договора", en: "The contract's text"}
+contract-invented:
+  kk: Шарттың кірістірілген мәтіні ойдан шығарылған, ол ресми нысан емес. Алғашқы шартқа дейін оны заңгерге көрсетіңіз.
+  ru: Встроенный текст договора вымышлен, это не официальная форма. Покажите его юристу до первого договора.
+  en: The contract's built-in text is invented, and is no official form. Show it to a lawyer before your first contract.
+contract-sample: {kk: "Шарттың үлгісін ашу", ru: "Открыть образец договора", en: "Open a sample contract"}
+standard-terms: {kk: "Мекеменің үлгілік талаптары", ru: "Типовые условия учреждения", en: "The office's standard terms"}
+standard-terms-how:
+  kk: Олар әр жаңа шарттың соңына қосылады, қолтаңбалар оларды да қамтиды. Жасалып қойған шарттар өздігінен өзгермейді; әлі ешкім қол қоймағанын басшы істің бетінде жаңарта алады.
+  ru: Их добавляют в конец каждого нового договора, и подписи относятся также к ним. Уже составленные договоры сами не меняются; тот, что никто не подписал, руководитель может обновить на странице дела.
+  en: They are added to the end of each new contract, and its signatures cover them. Existing contracts do not change by themselves; the head can update an unsigned one on its case's page.
+standard-terms-none: {kk: "Талаптар қосылмаған.", ru: "Условия не приложены.", en: "No terms are joined."}
+standard-terms-joined: {kk: "Жүктелген күні: {0}. Бет саны: {1}.", ru: "Загружены {0}. Страниц: {1}.", en: "Uploaded on {0}. Pages: {1}."}
+standard-terms-file: {kk: "Талаптары бар файл", ru: "Файл с условиями", en: "File with the terms"}
+standard-terms-file-how: {kk: "Құпиясөзсіз PDF, ең көбі {0} МБ", ru: "PDF без пароля, до {0} МБ", en: "A PDF without a password, up to {0} MB"}
+standard-terms-upload: {kk: "Талаптарды жүктеу", ru: "Загрузить условия", en: "Upload the terms"}
+standard-terms-remove: {kk: "Бұдан әрі қоспау", ru: "Больше не прикладывать", en: "Stop joining them"}
+standard-terms-saved: {kk: "Сақталды. Шарттың үлгісін тексеріңіз", ru: "Сохранено. Проверьте образец договора", en: "Saved. Check the sample contract"}
+standard-terms-too-large: {kk: "Файл тым үлкен", ru: "Файл слишком большой", en: "The file is too large"}
+standard-terms-too-large-how:
+  kk: Талаптарды сканерлемей, мәтіндік редактордан PDF етіп сақтаңыз.
+  ru: Не сканируйте условия, а сохраните их в PDF из текстового редактора.
+  en: Save the terms as a PDF from a text editor instead of scanning them.
+act-address: {kk: "Өтініш берушілер қайда келеді?", ru: "Куда приходить заявителям?", en: "Where do applicants come?"}
+act-address-how:
+  kk: ЭЦҚ-сы жоқ адам үйден өтініш беру үшін де алдымен кеңседен код алады. Әзірге қызметтің бетінде мекенжай жоқ.
+  ru: Даже для подачи из дома человек без ЭЦП сначала получает код в канцелярии. Пока на странице услуги нет адреса.
+  en: Even to file from home, a person without an EDS first gets a code at the counter. The service's page has no address yet.
+act-address-enter: {kk: "Мекенжай мен телефонды көрсету", ru: "Указать адрес и телефон", en: "Enter the address and telephone"}
+guide-from-home:
+  kk: Үйден беру үшін электрондық пошта мен кабинет қажет. Алғаш кіру үшін жеке куәлікпен кеңсеге келіп, бір реттік код алыңыз.
+  ru: Для подачи из дома нужны электронная почта и кабинет. Чтобы войти впервые, придите в канцелярию с удостоверением личности и получите одноразовый код.
+  en: To file from home, you need an e-mail address and a cabinet. For your first login, take your identity document to the counter and get a one-time code.
+guide-from-home-eds:
+  kk: ЭЦҚ мен NCALayer орнатылған компьютер болса, келудің қажеті жоқ.
+  ru: С ЭЦП и компьютером с NCALayer приходить не нужно.
+  en: With an EDS and a computer with NCALayer, you need not come.
+guide-find-address: {kk: "Кеңсенің мекенжайын қызметтің бетінен қараңыз", ru: "Адрес канцелярии ищите на странице услуги", en: "Look for the counter's address on the service's page"}
+estimate-may-compete: {kk: "Жауаптарыңызда бас тартуға негіз жоқ", ru: "В ваших ответах нет оснований для отказа", en: "Your answers show no ground of refusal"}
+estimate-apply-how:
+  kk: Өтініште де сұралатын жауаптар оның жобасына көшіріледі.
+  ru: Ответы, которые нужны и в заявлении, перейдут в его черновик.
+  en: The answers that the application asks for too are copied into its draft.
 values-terms: {kk: "Мерзімдер", ru: "Сроки", en: "Time limits"}
 values-requisites: {kk: "Деректемелер", ru: "Реквизиты", en: "Requisites"}
 values-requisites-how: {kk: "Олар шарттар мен хаттарда басылады.", ru: "Их печатают в договорах и письмах.", en: "They are printed in contracts and letters."}

@@ -22,7 +22,56 @@
   if p.signs.name not in (none, p.name) { if language == "kk" [, атынан: #p.signs.name] else [, в лице: #p.signs.name] }
 }
 
+// The place is the provider's public address, or else its registered one.
+#let drawn(language) = {
+  let provider = said.parties.find(p => p.party == "provider")
+  let place = if said.office != none { said.office.address.at(language) } else if provider != none { provider.address }
+  let (where, when) = (kk: ("Жасалған жері", "Жасалған күні"), ru: ("Место составления", "Дата составления")).at(language)
+  set par(justify: false)
+  grid(columns: (1fr, auto), column-gutter: 8mm, [#where: #if place == none { blank } else { place }], [#when: #said.day.at(language)])
+}
+
+#let periods = (
+  month: (kk: "әр айдың", ru: "каждого месяца"),
+  quarter: (kk: "әр тоқсанның", ru: "каждого квартала"),
+  year: (kk: "әр жылдың", ru: "каждого года"),
+)
+#let starts = (signed: (kk: "шарт күшіне енген", ru: "вступления договора в силу"), paid: (kk: "грант төленген", ru: "выплаты гранта"))
+#let obligation(one) = (
+  kk: {
+    [#called.applicant.kk #named(one.title.kk) міндеттемесін орындайды]
+    if one.is_conditional [ (қызмет қағидаларында көзделген жағдайларда)]
+    [. Есеп берудің соңғы күні: ]
+    strong(if "day" in one { one.day.kk } else if "months" in one [#starts.at(one.after).kk күннен бастап #one.months ай өткенде] else [қызмет қағидалары бойынша])
+    if one.every != none [; оған дейін – #periods.at(one.every).kk соңында]
+    [.]
+    if one.repay_within != none [ Міндеттеме бұзылса, ақшаны қайтару мерзімі – шешімнен бастап #one.repay_within.kk.]
+  },
+  ru: {
+    [#called.applicant.ru исполняет обязательство #named(one.title.ru)]
+    if one.is_conditional [ (в случаях, предусмотренных правилами услуги)]
+    [. Последний день отчёта: ]
+    strong(if "day" in one { one.day.ru } else if "months" in one [через #one.months мес. со дня #starts.at(one.after).ru] else [по правилам услуги])
+    if one.every != none [; до этого – в конце #periods.at(one.every).ru]
+    [.]
+    if one.repay_within != none [ Срок возврата денег при нарушении – #one.repay_within.ru со дня решения.]
+  },
+)
+#let project-clause = (
+  kk: [Жоба осы шарттың «Жоба туралы мәліметтер» бөліміне сәйкес іске асырылады.#if pays [ Грант жаппайтын шығыстарды Грант алушы өз есебінен төлейді.]],
+  ru: [Проект реализуется согласно разделу «Сведения о проекте» настоящего договора.#if pays [ Расходы, которые не покрывает грант, Грантополучатель несёт за свой счёт.]],
+)
+#let further-duties(language) = {
+  let clauses = (if "typed" in said { (project-clause,) }) + said.obligations.map(obligation)
+  for (number, clause) in clauses.enumerate(start: 3) { par[2.#number. #clause.at(language)] }
+}
+
+#if "is_sample" in said {
+  quoted(both([*Бұл – үлгі. Шарттың мәтіні ойдан шығарылған, ол ресми нысан емес.*], [*Это образец. Текст договора вымышлен, это не официальная форма.*]))
+}
+
 #titled([#kind.kk № #said.number], [#kind.ru])
+#drawn("kk")
 
 Осы шартты мына тараптар жасасты: #said.parties.map(p => of-party(p, "kk")).join("; ").
 
@@ -49,16 +98,21 @@
 2.2. Қызмет алушы жобаны өз өтінішіне сәйкес іске асырады және шарттың басқа тараптарының сұрауы бойынша ол туралы есеп береді.
 ]
 
+#further-duties("kk")
+
 == 3. Қорытынды ережелер
 3.1. Дауларды тараптар келіссөздермен, ал келісім болмаса, Қазақстан Республикасының заңнамасында белгіленген тәртіппен шешеді.
 
 3.2. Осы шарт тараптардың соңғысы қол қойған сәттен бастап күшіне енеді. Ол мемлекеттік және орыс тілдерінде жасалды, екі мәтіннің заңдық күші бірдей.
+
+#if "terms_pages" in said [3.3. Қоса берілген үлгілік талаптар (бет саны: #said.terms_pages) осы шарттың ажырамас бөлігі болып табылады.]
 
 #v(0.8em)
 #line(length: 100%, stroke: 0.4pt + faint)
 #set text(lang: "ru")
 
 #titled([#kind.ru № #said.number], [])
+#drawn("ru")
 
 Настоящий договор заключили: #said.parties.map(p => of-party(p, "ru")).join("; ").
 
@@ -85,12 +139,21 @@
 2.2. Услугополучатель реализует проект в соответствии со своим заявлением и отчитывается о нём по запросу других сторон договора.
 ]
 
+#further-duties("ru")
+
 == 3. Заключительные положения
 3.1. Споры стороны разрешают переговорами, а при недостижении согласия – в порядке, установленном законодательством Республики Казахстан.
 
 3.2. Настоящий договор вступает в силу с момента подписания последней из сторон. Он составлен на государственном и русском языках, оба текста имеют одинаковую юридическую силу.
 
+#if "terms_pages" in said [3.3. Приложенные типовые условия (страниц: #said.terms_pages) являются неотъемлемой частью настоящего договора.]
+
 #set text(lang: "kk")
+#if "typed" in said {
+  part([Жоба туралы мәліметтер], [Сведения о проекте])
+  typed-answers(said.typed)
+  if said.totals.len() > 0 { values(width: 1.6fr, ..said.totals.values().map(one => (pair(one.title), one.value.kk))) }
+}
 #block(breakable: false)[
   #part([Тараптардың деректемелері мен қолдары], [Реквизиты и подписи сторон])
   #table(columns: (1fr,) * said.parties.len(), align: left,

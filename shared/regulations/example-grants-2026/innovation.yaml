@@ -63,28 +63,31 @@ form:
 rules:
   - code: ceiling
     value: "5000000"
+    range: {min: 1000, max: 100000000000, whole: true}
     assumed: true
     title: {kk: "Гранттың ең көп сомасы, теңге", ru: "Наибольшая сумма гранта, тенге", en: "The largest grant, in tenge"}
   - code: least_own_percent
     value: "20"
+    range: {max: 99}
     assumed: true
     title: {kk: "Қоса қаржыландырудың ең аз үлесі, сметадан %", ru: "Наименьшая доля софинансирования, % сметы", en: "The least co-financing, in % of the budget"}
   - code: report_months
     value: "1"
+    range: {max: 60, whole: true}
     assumed: true
     title: {kk: "Есеп беру мерзімі, жоба аяқталғаннан кейін аймен", ru: "Срок отчёта, месяцев после окончания проекта", en: "The time for the report, in months after the project's end"}
   - code: grant_total
     value: "sum(budget.from_grant)"
     assumed: true
-    title: {kk: "Смета бойынша грант есебінен", ru: "По смете за счёт гранта", en: "The grant's part of the budget"}
+    title: {kk: "Смета бойынша грант есебінен, теңге", ru: "По смете за счёт гранта, тенге", en: "The grant's part of the budget, in tenge"}
   - code: own_total
     value: "sum(budget.own_funds)"
     assumed: true
-    title: {kk: "Өз салымы", ru: "Собственный вклад", en: "Own contribution"}
+    title: {kk: "Өз салымы, теңге", ru: "Собственный вклад, тенге", en: "Own contribution, in tenge"}
   - code: project_cost
     value: "grant_total + own_total"
     assumed: true
-    title: {kk: "Жобаның құны", ru: "Стоимость проекта", en: "The project's cost"}
+    title: {kk: "Жобаның құны, теңге", ru: "Стоимость проекта, тенге", en: "The project's cost, in tenge"}
 asks: {amount: "min(ceiling, grant_total)", assumed: true}
 obligations:
   - code: report-on-use

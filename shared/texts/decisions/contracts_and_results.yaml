@@ -77,6 +77,17 @@ commands:
       account:
         title: {kk: "Банк шоты (ЖСК)", ru: "Банковский счёт (ИИК)", en: "Bank account (IBAN)"}
         hint: {kk: "Банк анықтамасындағыдай, 20 таңба", ru: "20 знаков, как в справке из банка", en: "20 characters, as in the bank's statement"}
+      signatory:
+        title: {kk: "Ұйым атынан кім қол қояды", ru: "Кто подписывает от организации", en: "Who signs for the company"}
+        hint: {kk: "Лауазымы мен аты-жөні, мысалы: директор Асқар Оспанов", ru: "Должность и имя, например: директор Аскар Оспанов", en: "The post and the name, such as: director Askar Ospanov"}
+  update-contract-terms:
+    title: {kk: "Шарттағы үлгілік талаптарды жаңарту", ru: "Обновить типовые условия в договоре", en: "Update the contract's standard terms"}
+    effect:
+      kk: Шарт жасалғаннан кейін мекеменің үлгілік талаптары өзгерді. Шарт қайта жасалады, ал бұрын басылған даналары жарамсыз болады.
+      ru: Типовые условия учреждения изменились после составления договора. Он будет составлен заново, а напечатанные раньше экземпляры устареют.
+      en: The office's standard terms have changed since the contract was drawn up. It is drawn up again, and copies printed earlier become outdated.
+    done: {kk: "Шарт қайта жасалды", ru: "Договор составлен заново", en: "The contract is drawn up again"}
+    fields: *requisites
   prepare-result:
     title: {kk: "Нәтиже құжаттарын дайындау", ru: "Подготовить документы о решении", en: "Prepare the decision documents"}
     effect:
@@ -92,6 +103,30 @@ fields:
   sum: {title: {kk: "Берілетін сома, теңге", ru: "Сколько выделить, тенге", en: "Sum to grant, tenge"}, format: money}
 
 problems:
+  signatory-not-named:
+    title: {kk: "Шартта ұйым атынан кім қол қоятыны көрсетілмеген", ru: "В договоре не сказано, кто подписывает от организации", en: "The contract does not say who signs for the company"}
+    fix:
+      kk: Оны шарттың деректемелеріне бірінші қол қойылғанға дейін ғана енгізуге болады.
+      ru: Внести это в реквизиты договора можно только до первой подписи.
+      en: It can be entered in the contract's requisites only until the first signature.
+  annex-is-not-pdf:
+    title: {kk: "Бұл PDF файлы емес", ru: "Это не файл PDF", en: "This is not a PDF file"}
+    fix: {kk: "Құжатты мәтіндік редактордан PDF етіп сақтаңыз.", ru: "Сохраните документ в PDF из текстового редактора.", en: "Save the document as a PDF from a text editor."}
+  annex-too-large:
+    title: {kk: "Файл тым үлкен", ru: "Файл слишком большой", en: "The file is too large"}
+    fix:
+      kk: "Шегі: {megabytes} МБ және {pages} бет. Құжатты сканерлемей, мәтіндік редактордан PDF етіп сақтаңыз."
+      ru: "Можно до {megabytes} МБ и до {pages} страниц. Не сканируйте документ, а сохраните его в PDF из текстового редактора."
+      en: "The limits are {megabytes} MB and {pages} pages. Save the document as a PDF from a text editor instead of scanning it."
+  annex-has-overlays:
+    title:
+      kk: Файлда нысан өрістері, түсініктемелер, мөртабандар немесе жасырын қабаттар бар
+      ru: В файле есть поля формы, примечания, штампы или скрытые слои
+      en: The file has form fields, comments, stamps or hidden layers
+    fix:
+      kk: Шартта ол басқаша көрінер еді. Оны PDF-ке басып шығарып, жаңа файлды жүктеңіз.
+      ru: В договоре он выглядел бы иначе. Напечатайте его в PDF и загрузите новый файл.
+      en: It would look different in a contract. Print it to PDF, and upload the new file.
   account-needs-second-official:
     title: {kk: Өтініш берушінің шотын өзіңіз енгіздіңіз, ru: Счёт заявителя внесли вы сами, en: You entered the applicant's account yourself}
     fix:

@@ -6,6 +6,19 @@ corrections: {kk: "Өтініш берушінің құжаттарды түзе
 complaints: {kk: "Шағымдарды қарайтын жоғары тұрған орган", ru: "Вышестоящий орган, который рассматривает жалобы", en: "The higher body that hears complaints"}
 provider: {kk: "Сіздің мекемеңіз", ru: "Ваше учреждение", en: "Your office"}
 for-outcome: {kk: "{action} ({outcome:outcomes})", ru: "{action} ({outcome:outcomes})", en: "{action} ({outcome:outcomes})"}
+title: {kk: "Қызметтің атауы", ru: "Название услуги", en: "Title of the service"}
+repay: {kk: "Міндеттеме бұзылғанда ақшаны қайтару", ru: "Возврат денег при нарушении обязательства", en: "Repayment after a breach of an obligation"}
+pass-mark: {kk: "Өту балы", ru: "Проходной балл", en: "Pass mark"}
+pass-mark-of:
+  kk: "Комиссия мүшелерінің орташа балы. Ең көбі: {most}"
+  ru: "Средний балл членов комиссии. Наибольший возможный: {most}"
+  en: "The mean of the members' points, out of {most}"
+points: {kk: "ең жоғары балл – {most}", ru: "наибольший балл – {most}", en: "points up to {most}"}
+quorum: {kk: "Кворум", ru: "Кворум", en: "Quorum"}
+quorum-at_least: {kk: "құрамның кемінде {share} бөлігі", ru: "не менее {share} состава", en: "at least {share} of the members"}
+quorum-more_than: {kk: "құрамның {share} бөлігінен көп", ru: "более {share} состава", en: "more than {share} of the members"}
+first-call: {kk: "Өтініштерді алғашқы қабылдау", ru: "Первый приём заявлений", en: "The first call"}
+no-call: {kk: "жарияланбаған", ru: "не объявлен", en: "not announced"}
 
 mci: {kk: "{number}\_АЕК", ru: "{number}\_МРП", en: "{number}\_MCI"}
 calculated: {kk: "формула бойынша есептеледі", ru: "рассчитывается по формуле", en: "calculated by a formula"}
@@ -56,6 +69,18 @@ total-and-call:
   kk: Жалпы мерзім өтініш қабылданғаннан басталады, ал қарау қабылдау аяқталғанын күтеді. Қабылдау ұзаққа созылса, мерзім бұзылады.
   ru: Общий срок идёт с приёма заявления, а рассмотрение ждёт окончания приёма. Если приём долгий, срок будет нарушен.
   en: This limit runs from receipt, but the review waits for the call to close. After a long call it will be missed.
+ranking-before-close:
+  kk: Бұл мерзім қабылдау аяқталмай тұрып басталады, ал рейтинг оның аяқталуын күтеді. Ерте берілген өтініштердің мерзімі өтіп кетуі мүмкін.
+  ru: Этот срок начинается до окончания приёма, а рейтинг ждёт его окончания. Ранние заявления могут оказаться просрочены.
+  en: This limit starts before the call closes, but the ranking waits for that. Early applications can become overdue.
+ranking-before-steps:
+  kk: Рейтинг соңғы өтінішті күтеді, ал оның алдыңғы қадамдарына бұдан көп уақыт берілген. Бұл мерзімді ұзартыңыз.
+  ru: Рейтинг ждёт последнее заявление, а на его предыдущие шаги отведено больше времени. Увеличьте этот срок.
+  en: The ranking waits for the last application, whose earlier steps may take longer than this. Lengthen this limit.
+divided-ranking:
+  kk: Қазір қабылдау жүріп жатыр. Берілген өтініштер бұрынғы ережемен жеке отырыста бағаланады. Өлшемшарттарды, өту балын және кворумды қабылдау аяқталған соң өзгерткен дұрыс.
+  ru: Сейчас идёт приём. Уже поданные заявления оценят по прежним правилам на отдельном заседании. Критерии, проходной балл и кворум лучше менять после приёма.
+  en: A call is open. Applications that are already filed will be ranked by the former rules at a separate sitting. It is better to change the criteria, pass mark and quorum after the call.
 two-terms:
   kk: "Актінің тармақтары бұған әртүрлі мерзім белгілейді: {paragraphs}. Осында жазылғаны қолданылады."
   ru: "Пункты акта называют здесь разные сроки: {paragraphs}. Действует тот, что указан тут."
@@ -73,8 +98,10 @@ part-documents: {kk: "құжаттар тізбесі", ru: "перечень д
 part-title: {kk: "атаулар", ru: "названия", en: "the titles"}
 part-form: {kk: "өтініш нысаны", ru: "форма заявления", en: "the application form"}
 part-refusal_grounds: {kk: "бас тарту негіздері", ru: "основания отказа", en: "the grounds for refusal"}
-part-body: {kk: "комиссияның жұмыс тәртібі", ru: "правила работы комиссии", en: "the commission's rules"}
+part-body: {kk: "комиссияның өзге ережелері", ru: "прочие правила комиссии", en: "the commission's other rules"}
 part-expertise: {kk: "сараптама өлшемшарттары", ru: "критерии экспертизы", en: "the experts' criteria"}
+part-obligations: {kk: "алушының міндеттемелері", ru: "обязательства получателя", en: "the recipient's obligations"}
+part-rules: {kk: "есептегі сандар", ru: "числа в расчёте", en: "the numbers in the calculation"}
 part-offices: {kk: "қатысатын органдар", ru: "участвующие органы", en: "the offices that take part"}
 part-working_time: {kk: "жұмыс уақыты", ru: "рабочее время", en: "the working hours"}
 part-eligibility: {kk: "қызметті кім ала алады", ru: "кому положена услуга", en: "who qualifies"}

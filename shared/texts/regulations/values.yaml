@@ -6,6 +6,30 @@ problems:
   value-not-in-procedure:
     title: {kk: "Бұл қызметте мұндай мән жоқ", ru: "У этой услуги нет такого значения", en: "This service has no such value"}
     fix: {kk: "Оны алып тастаңыз. Қадамдар актінің файлдарында ғана өзгертіледі.", ru: "Уберите его. Шаги меняются только в файлах акта.", en: "Leave it out. Steps can be changed only in the act's files."}
+  invalid-quorum:
+    title: {kk: "Мұндай кворум болмайды", ru: "Такой кворум задать нельзя", en: "This quorum cannot be set"}
+    fix:
+      kk: "Мүшелердің санын емес, үлесін жазыңыз: мысалы, «кемінде» 2/3 немесе «мынадан көп» 1/2. Үштен бір бөліктер тек «кемінде» сөзімен жазылады."
+      ru: "Впишите долю членов, а не их число: например, «не менее» 2/3 или «более» 1/2. Трети возможны только с «не менее»."
+      en: "Enter a share of the members, not their number: for example, at least 2/3, or more than 1/2. Thirds need “at least”."
+  last-criterion-removed:
+    title: {kk: "Бірде-бір өлшемшарт қалмады", ru: "Не осталось ни одного критерия", en: "No criterion is left"}
+    fix: {kk: "Кемінде біреуін қалдырыңыз немесе өзіңіздікін қосыңыз.", ru: "Оставьте хотя бы один или добавьте свой.", en: "Keep at least one, or add your own."}
+  criterion-needs-points:
+    title: {kk: "Ең жоғары балл көрсетілмеген", ru: "Не указан наибольший балл", en: "The most points are missing"}
+    fix: {kk: "1-ден 100-ге дейінгі бүтін санды жазыңыз.", ru: "Впишите целое число от 1 до 100.", en: "Enter a whole number from 1 to 100."}
+  pass-mark-out-of-reach:
+    title: {kk: "Өту балына ешкім жете алмайды", ru: "Проходной балл никто не сможет набрать", en: "Nobody could reach the pass mark"}
+    fix:
+      kk: "Оны азайтыңыз. Комиссияның өлшемшарттары бойынша ең көп балл: {most}."
+      ru: "Уменьшите его. Наибольшая сумма баллов по критериям комиссии: {most}."
+      en: "Lower it. The commission's criteria give at most {most} points together."
+  call-opens-before-act:
+    title: {kk: "Қабылдау акт күшіне енгенге дейін басталады", ru: "Приём начинается раньше, чем акт вступит в силу", en: "The call opens before the act is in force"}
+    fix: {kk: "Кейінірек күнді таңдаңыз.", ru: "Выберите более поздний день.", en: "Choose a later day."}
+  settlements-required:
+    title: {kk: "Белгіленген қызметке елді мекендер қажет", ru: "Для отмеченной услуги нужны населённые пункты", en: "A service that you ticked needs settlements"}
+    fix: {kk: "Оларды жазыңыз немесе белгіні алып тастаңыз.", ru: "Впишите их или снимите отметку.", en: "Enter them, or untick that service."}
   value-needs-title:
     title: {kk: "Атауы жоқ", ru: "Нет названия", en: "It has no title"}
     fix: {kk: "Атауын актідегідей жазыңыз.", ru: "Впишите название, как в акте.", en: "Enter the title as your act has it."}
@@ -36,8 +60,11 @@ problems:
   amendment-outside-act:
     title: {kk: "Бұл күні акт қолданылмайды", ru: "В этот день акт не действует", en: "The act is not in force on that day"}
     fix: {kk: "Акт қолданылатын күнді көрсетіңіз немесе бос қалдырыңыз.", ru: "Укажите день, когда он действует, или оставьте поле пустым.", en: "Give a day on which it is in force, or leave the day out."}
+  call-needs-both-times:
+    title: {kk: "Қабылдаудың басталуы да, аяқталуы да керек", ru: "Нужны и начало, и окончание приёма", en: "A call needs both its opening and its closing time"}
+    fix: {kk: "Екеуін де көрсетіңіз немесе барлық жолды бос қалдырыңыз.", ru: "Укажите оба или оставьте все поля пустыми.", en: "Enter both, or leave all its fields empty."}
   invalid-multiple:
-    title: {kk: Мұнда АЕК саны жазылады, ru: Здесь ожидается число МРП, en: A number of MCI is expected here}
+    title: {kk: "Мұнда сан күтіледі", ru: "Здесь ожидается число", en: "A number is expected here"}
     fix: {kk: "Цифрмен жазыңыз, мысалы 20 немесе 21,5.", ru: "Напишите цифрами, например 20 или 21,5.", en: "Write it in digits, such as 20 or 21.5."}
   ambiguous-multiple:
     title: {kk: "Бұл бөлшек пе, әлде мыңдық па, түсініксіз", ru: "Непонятно, дробь это или тысячи", en: "This may be a fraction or thousands"}

@@ -141,6 +141,7 @@ FORMS_WITHOUT_STORED_VALUES = {
     "base.html",
     "demonstration/first.html",
     "regulations/catalogue/service.html",
+    "regulations/region/contract.html",
     "sittings/competition/closing.html",
     "sittings/competition/paper.html",
     "sittings/sitting.html",

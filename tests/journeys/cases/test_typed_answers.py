@@ -217,6 +217,23 @@ async def test_draft_asks_again_after_its_household_changes(installation: Instal
     }
 
 
+async def test_draft_suggests_the_applicants_answers_of_an_estimate(installation: Installation) -> None:
+    case = await prepare_family(installation)
+    edition = case.stage.published.edition
+    cabinet = await case.get_applicant_client()
+    estimated = {"household.1.born": "1990-01-01", "household.1.income": "90000", "household.2.born": "2022-03-03"}
+    draft = await cabinet.command("/api/intake/v1/drafts", {"procedure": edition.code, "estimated": estimated})
+    path = f"/api/intake/v1/drafts/{draft['id']}"
+    own = {name: value for name, value in case.applicant.to_payload().items() if name != "number"}
+    own |= {"unit": next(iter(edition.act.units)), "household": case.applicant.list_household(case.procedure)[1:]}
+    await cabinet.command(f"{path}/own-data", own)
+    form = next(c["form"] for c in await cabinet.get(f"{path}/commands") if c["name"] == "give-project")
+    assert form["properties"]["project"]["properties"]["household"]["default"] == {
+        "1.born": "1990-01-01",
+        "2.born": "2022-03-03",
+    }
+
+
 async def test_estimate_needs_no_login_and_leaves_no_trace(installation: Installation) -> None:
     await enter_poverty_line(installation)
     path = f"/api/intake/v1/procedures/{build_assistance().edition.code}/estimates"

@@ -56,7 +56,7 @@ NOT_ADDRESSED_TO_A_CASE = {
     r"scoring/.*|\w+/v1/(parked|records|views)/.*": "they are not about cases",
     r"intake/v1/(sessions|accounts|installation|persons|executors|providers|offices|acts|procedures|papers)\b.*": "nor are these",
     r"intake/v1/calendars/.*": "a calendar belongs to no case",
-    r"commission/v1/(bodies|budgets)\b.*": "nor are these",
+    r"commission/v1/(bodies|budgets|procedures)\b.*": "nor are these",
     r"intake/v1/(drafts.*|documents|(applica\w+|register.*)/searches)": "no case exists yet, or nothing changes",
     r"intake/v1/procedures/.*/estimates": "an estimate belongs to no case, and changes nothing",
     r"intake/v1/incomplete-packages(/searches)?": "a package that is turned away starts no case",

@@ -7,6 +7,7 @@ from typing import Any
 
 from services.commission.contract.documents import build_contract_document
 from services.commission.contract.requisites import ContractDetailsByParty, ContractPartyDetails
+from services.commission.contract.standard_terms.joining import join_standard_terms
 from services.commission.decisions.result.domain import ResultDocuments
 from services.commission.decisions.result.signed_texts import (
     COVER_LETTER_DOCUMENT_CODE,
@@ -88,6 +89,8 @@ async def store_result_documents(
             document = await _add_preparer_as_signer(
                 work, case, document, issuer.pen.requires_certificate_signature(signature)
             )
+        if kind == "contract":
+            document = await join_standard_terms(work, document)
         location = build_document_location("result", case.application, kind, version=version_number)
         stored[kind] = await issuer.store_document(work, case.person, document, location)
     return stored

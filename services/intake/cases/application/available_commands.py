@@ -22,7 +22,6 @@ from services.intake.cases.application.body_rules import (
 from services.intake.cases.application.checklist import add_checklist_to_form
 from services.intake.cases.application.consent import build_data_consent_checkbox_schema
 from services.intake.cases.application.counter import (
-    has_separate_office_per_settlement,
     list_registering_office_codes,
     list_role_scopes_for_office,
 )
@@ -341,7 +340,7 @@ def get_settlement_names(edition: RegulationEdition, language: Language) -> dict
 
     The result is empty if no step of the procedure is done by a town's or village's own office.
     """
-    units = edition.act.units if has_separate_office_per_settlement(edition) else {}
+    units = edition.act.units if edition.act.has_office_per_settlement(edition.procedure) else {}
     return {code: getattr(title, language) for code, title in units.items()}
 
 

@@ -15,18 +15,8 @@ def check_applicant_settlement(unit: str | None, edition: RegulationEdition) -> 
 
     This is required when each settlement has its own office.
     """
-    if has_separate_office_per_settlement(edition) and unit not in edition.act.units:
+    if edition.act.has_office_per_settlement(edition.procedure) and unit not in edition.act.units:
         yield ApplicantTownOrVillageMissing(units=list(edition.act.units.values()))
-
-
-def has_separate_office_per_settlement(edition: RegulationEdition) -> bool:
-    """Return whether any step of the procedure is done by an office that exists separately in each settlement."""
-    office_codes = {
-        o
-        for _, s in edition.procedure.steps.values()
-        for o in (s.office if isinstance(s.office, tuple) else [s.office])
-    }
-    return any(office.per_unit and code in office_codes for code, office in edition.act.offices.items())
 
 
 def list_registering_office_codes(edition: RegulationEdition) -> tuple[str, ...]:

@@ -169,7 +169,7 @@ def build_registration(
         project=build_answers_to_store(answers, command.applicant.language),
         skipped_steps=answers.list_skipped_steps(),
         documents=build_filed_documents(command.documents, stored_scans, edition),
-        unit=command.unit if counter.has_separate_office_per_settlement(edition) else None,
+        unit=command.unit if edition.act.has_office_per_settlement(edition.procedure) else None,
         what=benefit.code if benefit else None,
     )
 

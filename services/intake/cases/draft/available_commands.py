@@ -45,7 +45,10 @@ def list_start_application_commands(edition: RegulationEdition) -> Iterator[Cand
     """
     if PORTAL_CHANNEL in edition.procedure.channels:
         yield CandidateCommand(
-            "begin-application", handlers.start_draft, {}, {"procedure": edition.code, "previous": None}
+            "begin-application",
+            handlers.start_draft,
+            {},
+            {"procedure": edition.code, "previous": None, "estimated": {}},
         )
         yield CandidateCommand("give-first-code", issue_code_to_new_applicant, {}, example={"identity_seen": False})
 

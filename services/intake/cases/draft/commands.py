@@ -12,6 +12,7 @@ from pydantic import Field
 from services.intake.cases.application.commands import (
     AddressText,
     FormAnswers,
+    FormField,
     MoreScanDigests,
     PaymentInput,
     Phone,
@@ -38,6 +39,10 @@ class StartDraftApplication(Command):
         None,
         description="An own earlier application. The draft's forms suggest its contacts, address, household and title."
         " Documents, other answers, the bank account and the consent must be given anew",
+    )
+    estimated: dict[str, FormField] = Field(
+        {},
+        description="The answers of an estimate. The draft's form suggests those that it asks for, unless it is saved",
     )
 
 

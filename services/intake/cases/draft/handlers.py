@@ -48,7 +48,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
 from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import PublishedEdition
-from shared.procedure.format import Document
+from shared.procedure.format import ApplicationFormDefinition, Document
 from shared.refusal import NotFound, Refused, raise_combined_request_errors
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
@@ -118,6 +118,8 @@ async def start_draft(work: UnitOfWork, acting: ActorContext, command: StartDraf
     pool, scope = work.store.pool, acting.caller.counter_scope
     require_counter_password_still_valid(account, scope)
     suggested = await load_suggested_values(work, acting.caller, command.previous) if command.previous else {}
+    if estimated := _select_applicants_answers(procedure.form, command.estimated):
+        suggested["project"] = suggested.get("project", {}) | estimated
     for stored in await _list_visible_drafts(work, acting.caller):
         if stored.procedure == command.procedure:
             if suggested:
@@ -127,6 +129,14 @@ async def start_draft(work: UnitOfWork, acting: ActorContext, command: StartDraf
     return str(
         await draft_store.get_or_create_draft(pool, work.key_ring, account.account, command.procedure, empty, scope)
     )
+
+
+def _select_applicants_answers(form: ApplicationFormDefinition, answers: dict[str, str]) -> dict[str, str]:
+    """An estimate also asks what officials establish later, such as incomes."""
+    fields = {path: form.find_field(path) for path, text in answers.items() if text}
+    return {
+        path: answers[path] for path, field in fields.items() if field and form.fields_by_code[field.code].step is None
+    }
 
 
 def _is_draft_visible(draft: draft_store.StoredDraft, caller: Caller) -> bool:
@@ -230,6 +240,8 @@ def _reopen_answers_about_household(draft: LoadedDraftApplication, numbers: list
     content = draft.content
     old_numbers = [member["number"] for member in content.household]
     if not draft.edition.procedure.form.household_rows or old_numbers == numbers:
+        return {}
+    if not (old_numbers or content.project):  # An estimate's rows have no IINs, so they keep their order.
         return {}
     moved = move_household_answers(content.project or content.suggested.get("project", {}), old_numbers, numbers)
     return {"project": None, "suggested": content.suggested | {"project": moved}}

@@ -7,7 +7,7 @@ from decimal import Decimal
 from uuid import UUID
 
 from services.intake.cases.application.commands import PaymentInput
-from services.intake.cases.application.counter import check_applicant_settlement, has_separate_office_per_settlement
+from services.intake.cases.application.counter import check_applicant_settlement
 from services.intake.cases.application.details import check_payment_details
 from services.intake.cases.application.registration import (
     StoredApplicant,
@@ -82,7 +82,7 @@ class CaseDraft:
         row, edition = self.row, self.published.edition
         receipt, outcomes = get_start_of_day(self.published, get_day_of_receipt(row)), self._find_outcomes()
         office = outcomes.pop(edition.procedure.registration_step.code)
-        unit = _get_settlement(row, edition) if has_separate_office_per_settlement(edition) else None
+        unit = _get_settlement(row, edition) if edition.act.has_office_per_settlement(edition.procedure) else None
         is_other_office = office not in (steps.UNKNOWN_OUTCOME, PROVIDER_OFFICE_CODE)
         record = {"number": row.old_number, "is_receipt_stated": row.received_on is not None, "grant": self.grant}
         return StoredApplicationRegistration(

@@ -21,7 +21,14 @@ from shared.procedure.display_names import get_display_names
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount_title
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
-from shared.web.available_commands.fields import checkbox_field, group_field, list_field, route_field, text_field
+from shared.web.available_commands.fields import (
+    amend_field,
+    checkbox_field,
+    group_field,
+    list_field,
+    route_field,
+    text_field,
+)
 from shared.web.available_commands.offer import CandidateCommand
 
 ACT_COPY_FORM_FIELD_DEFAULTS: dict[str, Any] = {
@@ -110,6 +117,10 @@ def _build_copy_act_for_region_command(
     others = {other.procedure.code: getattr(get_display_names(other).short, language) for other in sibling_editions}
     schemas = _build_optional_fields_of_act_copy_form(edition.act, bool(others), language)
     presets = {name: default for name, default in ACT_COPY_FORM_FIELD_DEFAULTS.items() if name not in schemas}
+    needs_no_units = "units" in schemas and not edition.act.has_office_per_settlement(edition.procedure)
+    presets["only_own_units"] = needs_no_units
+    if needs_no_units:
+        schemas["units"] = amend_field(schemas["units"], is_optional=True)
     if edition.act.template:  # The copy remains the same law.
         presets |= {"number": edition.act.number, "adopted": edition.act.adopted.isoformat()}
         presets |= {"registered": None, "registered_as": None}

@@ -91,6 +91,10 @@ class CopyLegalActForRegion(Command):
         description="The region's settlements, one per line, if the act has any; omit to keep the names",
         examples=["Ақсуат / Аксуат / Aksuat"],
     )
+    only_own_units: bool = Field(
+        False,
+        description="Never keep the original's settlements. `units` is then required if a copied procedure uses any",
+    )
     offices: dict[Code, OfficeNameInput] = Field({}, description="New names for the act's region-wide offices")
     policies: tuple[Policy, ...] = Field(
         (), max_length=len(Policy), description="Policies to switch on for the provider"

@@ -4,6 +4,7 @@ as the MCI.
 
 import asyncio
 from collections.abc import Iterable, Sequence
+from datetime import datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from zoneinfo import ZoneInfo
@@ -46,6 +47,7 @@ from services.intake.regulations.act.refusals import (
 from services.intake.regulations.act.regional_copy import write_regional_copy_of_act
 from services.intake.regulations.act.remark import LegalActFileProblem
 from services.intake.regulations.act.values.files import write_regional_values_into_copied_act
+from services.intake.regulations.act.values.first_call import build_first_call
 from services.intake.regulations.edition.editions import (
     load_edition_in_force,
     load_regulation_editions,
@@ -118,10 +120,28 @@ async def adapt_act_for_region(
         await asyncio.to_thread(write_regional_copy_of_act, source, procedure, command, target)
         await asyncio.to_thread(write_regional_values_into_copied_act, target, procedure, command)
         archive = pack_act_archive(target)
+    parsed = await parse_act_archive(archive)
+    parsed.drop_notes_on_steps()
+    _add_first_calls(parsed, procedure, command, work.now)
     try:
-        return await publish_legal_act(work, acting, await parse_act_archive(archive), archive, command.policies)
+        return await publish_legal_act(work, acting, parsed, archive, command.policies)
     except ApplicationNumberPrefixTaken as refused:
         raise RequestedNumberPrefixAlreadyInUse(provider=refused.params["provider"]) from None
+
+
+def _add_first_calls(act: ParsedLegalAct, procedure: str, command: CopyLegalActForRegion, now: datetime) -> None:
+    """They stay out of the act's files, like the calls that are announced later."""
+    given = {code: (values, f"/also_values/{code}") for code, values in command.also_values.items()}
+    if command.values:
+        given[procedure] = (command.values, "/values")
+    for index, located in enumerate(act.editions):
+        edition = located.published.edition
+        values, pointer = given.get(edition.procedure.code, (None, ""))
+        if values and values.first_call:
+            call = build_first_call(edition, values.first_call, command.since, now, pointer)
+            published = to_published_edition(add_call_for_applications_to_edition(edition, call))
+            act.editions[index] = located._replace(published=published)
+            act.added_calls[edition.code] = call.code
 
 
 async def _locate_act_folder(work: UnitOfWork, code: str, temp_dir: Path) -> Path:
@@ -163,6 +183,8 @@ async def publish_legal_act(
             check_call_codes_in_file(published.edition, [p.edition for p in previous], work.now)
             await publish_edition_as_latest(work, published)
     await _publish_document_templates(work, act)
+    for procedure, call in act.added_calls.items():
+        aggregate.record_call_for_applications(procedure, call)
     aggregate.store_published_archive(
         offices[0], archive, [*await _warn_about_missing_procedures(work, act), *act.undecided]
     )

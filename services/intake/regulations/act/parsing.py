@@ -15,7 +15,7 @@ from services.intake.regulations.act.archive import ACT_FILE_NAME, unpack_act_by
 from services.intake.regulations.act.refusals import ActParsingExceededResourceLimits, InvalidLegalActFiles
 from services.intake.regulations.act.remark import LegalActFileProblem
 from services.intake.regulations.lint.finding import ProcedureLintInput
-from services.intake.regulations.lint.notes import collect_lint_warnings
+from services.intake.regulations.lint.notes import collect_lint_warnings, list_findings_about_steps
 from services.intake.regulations.lint.report import load_procedures_for_lint
 from shared.documents.published import PARTY_DETAILS_TYPE_ADAPTER
 from shared.documents.requisites import LEGAL_ACT_PARTY_DETAILS_FILE, read_party_details_from_act_folder
@@ -63,7 +63,8 @@ class ParsedLegalAct:
     - `offices_line`: the line of act.yaml that defines the offices.
     - `templates`: the document templates, keyed by relative path.
     - `requisites`: each service provider's official details (address, bank) as JSON.
-    - `undecided`: the linter's warnings.
+    - `undecided`: the linter's warnings. `notes_on_steps` are those of them that concern no value.
+    - `added_calls`: by procedure, the code of a call that its edition has and its file has not.
     """
 
     line: int = 1
@@ -72,10 +73,17 @@ class ParsedLegalAct:
     templates: dict[str, str] = field(default_factory=dict)
     requisites: dict[str, str] = field(default_factory=dict)
     undecided: list[LegalActFileProblem] = field(default_factory=list)
+    added_calls: dict[str, str] = field(default_factory=dict)
+    notes_on_steps: list[LegalActFileProblem] = field(default_factory=list)
 
     @property
     def code(self) -> str:
         return self.editions[0].published.edition.act.code
+
+    def drop_notes_on_steps(self, kept: Sequence[LegalActFileProblem] = ()) -> None:
+        """Use it when a form has written the files. Its user did not write the steps, and cannot change them there."""
+        known = [note.says for note in kept]
+        self.undecided = [note for note in self.undecided if note not in self.notes_on_steps or note.says in known]
 
 
 async def parse_act_archive(archive: bytes) -> ParsedLegalAct:
@@ -90,8 +98,10 @@ async def parse_act_archive(archive: bytes) -> ParsedLegalAct:
         match message:
             case ["wrong", remark]:
                 errors.append(LegalActFileProblem(**remark))
-            case ["undecided", remark]:
+            case ["undecided", remark, is_about_steps]:
                 parsed.undecided.append(LegalActFileProblem(**remark))
+                if is_about_steps:
+                    parsed.notes_on_steps.append(parsed.undecided[-1])
             case ["edition", text, file, line]:
                 parsed.editions.append(EditionWithSourceLocation(parse_edition(text), file, line))
             case ["act", line, offices_line, templates, requisites]:
@@ -123,8 +133,9 @@ def _parse_legal_act_in_subprocess(act: Path, send: SubprocessMessageSender) -> 
         for fault in error.errors:
             send("wrong", _file_error_to_dict(act, fault))
         return
+    about_steps = list_findings_about_steps(procedure_texts)
     for note in collect_lint_warnings(act, procedure_texts):
-        send("undecided", _file_error_to_dict(act, note))
+        send("undecided", _file_error_to_dict(act, note), note.message in about_steps)
     act_wording = load_legal_act_display_names(act)
     for path, text in zip(list_procedure_files(act), procedure_texts, strict=True):
         procedure_wording = wording.select_used_display_names(act_wording, text.procedure)

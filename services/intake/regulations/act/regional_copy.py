@@ -15,11 +15,13 @@ from typing import Any
 from services.intake.regulations.act.archive import ACT_FILE_NAME
 from services.intake.regulations.act.commands import CopyLegalActForRegion
 from services.intake.regulations.act.units import parse_towns_and_villages
+from services.intake.regulations.act.values.refusals import SettlementsRequired
 from services.intake.regulations.act.yaml_files import format_yaml, load_yaml_file
 from services.intake.regulations.lint.notes import COPIED_LINE_YAML_COMMENT
 from shared.calendar.calendar import get_calendar
 from shared.documents.templates import LEGAL_ACT_TEMPLATES_DIR
 from shared.procedure import wording
+from shared.procedure.act import LegalAct
 from shared.procedure.checklist import load_bundled_checklists
 from shared.procedure.editions import list_procedure_files, load_legal_act_display_names, read_regulation_file
 from shared.procedure.figures import load_reference_amounts
@@ -63,6 +65,8 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
     if not procedures_by_code.keys() >= set(codes):
         raise NotFound
     act, copied = load_yaml_file(source / ACT_FILE_NAME), [procedures_by_code[code][1] for code in codes]
+    if command.only_own_units and not command.units:
+        _drop_settlements(act, copied)
     offices = {
         c: _prefix_office_code_with_new_provider(c, copied[0], command)
         for c, o in act.get("offices", {}).items()
@@ -89,6 +93,13 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
     if wording_data := words.model_dump(mode="json", exclude_unset=True, exclude={"providers"}):
         write(target / wording.DISPLAY_NAMES_FILE, wording_data, ())
     _copy_document_templates(source, target, codes)
+
+
+def _drop_settlements(act: dict[str, Any], copied: Sequence[Procedure]) -> None:
+    if any(map(LegalAct.model_validate(act).has_office_per_settlement, copied)):
+        raise SettlementsRequired
+    act["units"] = {}
+    act["offices"] = {code: office for code, office in act.get("offices", {}).items() if not office.get("per_unit")}
 
 
 def _copy_document_templates(source: Path, target: Path, codes: list[str]) -> None:

@@ -68,6 +68,13 @@ class GuideTimeLimitResponse(BaseModel):
     longest: TrilingualName | None = Field(description="The longer time limit that applies in special cases")
 
 
+class GuideNumberResponse(BaseModel):
+    """A number that the act sets for its calculation, such as the least share of co-financing."""
+
+    title: TrilingualName
+    value: str
+
+
 class GuideStageResponse(BaseModel):
     """A stage of the procedure that is shown in the guide for applicants, and who carries it out."""
 
@@ -88,6 +95,7 @@ class ServiceGuideResponse(BaseModel):
     awards_sum: bool = Field(description="The applicant asks for a sum, and a commission may grant it or less")
     ceiling: str | None = Field(description="The most that an applicant may ask for, in tenge")
     fee: str | None = Field(None, description="What the applicant pays, in tenge; null without a fee or the year's MCI")
+    numbers: list[GuideNumberResponse] = Field([], description="The rules whose value is a plain number")
     income_limit: GuideIncomeLimitResponse | None
     time_limit: GuideTimeLimitResponse | None = Field(description="Null if the act limits only single steps")
     stages: list[GuideStageResponse]
@@ -115,6 +123,11 @@ def build_service_guide(
         awards_sum=procedure.awards_sum,
         ceiling=_format_tenge(find_amount_in_tenge(calculator, procedure.asks)),
         fee=_format_tenge(find_amount_in_tenge(calculator, procedure.fee)),
+        numbers=[
+            GuideNumberResponse(title=rule.title, value=rule.value or "")
+            for rule in procedure.rules
+            if rule.is_plain_number
+        ],
         income_limit=_build_income_limit_response(calculator),
         time_limit=_find_time_limit_for_guide(procedure),
         stages=_list_stages_shown_to_applicants(edition),

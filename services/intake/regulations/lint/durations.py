@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from services.intake.regulations.lint.phrases import describe_time_limit
 from shared.calendar.term import Term, TimeLimitUnit
+from shared.case.disputes.hearing_periods import APPROXIMATE_DAYS_BY_TIME_UNIT
 
 TIME_UNIT_CONVERSIONS: dict[TimeLimitUnit, tuple[TimeLimitUnit, int]] = {
     "minutes": ("minutes", 1),
@@ -42,3 +43,7 @@ def get_time_limit_length_in_unit(scale: TimeLimitUnit, term: Term | None) -> in
 def format_time_limit_for_finding_key(term: Term | None) -> str:
     """Format a time limit for use in a finding's key, for example `3-working-days`."""
     return describe_time_limit(term).replace(" ", "-")
+
+
+def convert_time_limit_to_whole_days(term: Term) -> int:
+    return int(term.count * APPROXIMATE_DAYS_BY_TIME_UNIT[term.unit])

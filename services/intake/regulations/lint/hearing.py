@@ -8,9 +8,10 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 
 from services.intake.regulations.lint.action_path import ProcedureDurationCalculator
+from services.intake.regulations.lint.durations import convert_time_limit_to_whole_days
 from services.intake.regulations.lint.finding import ProcedureLintInput
 from shared.calendar.term import Term
-from shared.case.disputes.hearing_periods import APPROXIMATE_DAYS_BY_TIME_UNIT, find_applicable_hearing_rule
+from shared.case.disputes.hearing_periods import find_applicable_hearing_rule
 from shared.case.refusing_steps import list_steps_that_finalise_refusal
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.procedure.checks import RegulationFault
@@ -30,12 +31,12 @@ def find_time_limits_too_short_for_hearing(text: ProcedureLintInput) -> Iterator
         return
     for step in list_steps_that_finalise_refusal(procedure):
         action, left = text.get_action_for_step(step.code), _count_days_left_for_hearing(procedure, step)
-        if left is not None and left < _convert_time_limit_to_whole_days(rule.before):
+        if left is not None and left < convert_time_limit_to_whole_days(rule.before):
             message = translate_message(
                 "{action} leaves no room to hear the applicant before a refusal: working days needed {needed},"
                 " left after the earlier actions {left}; such a refusal can be late",
                 action=action.code,
-                needed=_convert_time_limit_to_whole_days(rule.before),
+                needed=convert_time_limit_to_whole_days(rule.before),
                 left=max(left, 0),
             )
             yield RegulationFault(("actions", procedure.actions.index(action)), message)
@@ -49,12 +50,12 @@ def _count_days_left_for_hearing(procedure: Procedure, step: ProcedureStep) -> i
     action = procedure.steps[step.code][0]
     term = _get_refusal_time_limit(action, step)
     durations = {
-        a.code: _convert_time_limit_to_whole_days(a.term) for a in procedure.actions if a.term and not a.term_for
+        a.code: convert_time_limit_to_whole_days(a.term) for a in procedure.actions if a.term and not a.term_for
     }
     path = ProcedureDurationCalculator(
         procedure,
         TimeLimitStartPoint(moment="receipt"),
-        durations | {action.code: _convert_time_limit_to_whole_days(term) if term else 0},
+        durations | {action.code: convert_time_limit_to_whole_days(term) if term else 0},
     )
     earlier = [procedure.steps[code] for code in procedure.preceding_steps[step.code]]
     # A commission's vote announces the refusal, so the hearing can run while the protocol is being prepared.
@@ -63,14 +64,10 @@ def _count_days_left_for_hearing(procedure: Procedure, step: ProcedureStep) -> i
     ready = max((path.compute_action_end_offset(a) or 0 for a in before), default=0)
     if term:
         return (path.compute_action_end_offset(action) or 0) - ready
-    return _convert_time_limit_to_whole_days(procedure.total.term) - ready if procedure.total else None
+    return convert_time_limit_to_whole_days(procedure.total.term) - ready if procedure.total else None
 
 
 def _get_refusal_time_limit(action: PrescribedAction, step: ProcedureStep) -> Term | None:
     refusal = f"{step.code}.refused"
     usual = action.term if action.term_for is None or str(action.term_for) == refusal else None
     return next((other.term for other in action.other_terms if str(other.outcome) == refusal), usual)
-
-
-def _convert_time_limit_to_whole_days(term: Term) -> int:
-    return int(term.count * APPROXIMATE_DAYS_BY_TIME_UNIT[term.unit])

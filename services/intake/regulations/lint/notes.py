@@ -10,6 +10,7 @@ from pydantic import BaseModel
 from services.intake.regulations.lint import coverage
 from services.intake.regulations.lint.calls import find_application_periods_closing_late
 from services.intake.regulations.lint.finding import LintFinding, ProcedureLintInput
+from services.intake.regulations.lint.ranking import find_ranking_due_too_early
 from services.intake.regulations.lint.report import lint_procedure
 from services.intake.regulations.lint.signs import find_unprintable_characters_in_act
 from shared.procedure.checks import RegulationFault
@@ -35,6 +36,7 @@ DEFAULT_YAML_PATH_BY_LINT_RULE: dict[str, YamlPath] = {
 
 Rules that are not listed here use the `actions` key.
 """
+RULES_ABOUT_TIME_LIMITS = ("sum", "no-total", "total-and-call", "two-terms", "untimed-outcome")
 
 
 def collect_lint_warnings(folder: Path, texts: Sequence[ProcedureLintInput]) -> Iterator[RegulationFileFault]:
@@ -55,8 +57,15 @@ def collect_lint_warnings(folder: Path, texts: Sequence[ProcedureLintInput]) -> 
                 *undeclared,
                 *_iter_invalid_citation_errors(text),
                 *find_application_periods_closing_late(text),
+                *find_ranking_due_too_early(text),
             )
         )
+
+
+def list_findings_about_steps(texts: Sequence[ProcedureLintInput]) -> list[str]:
+    """Return the messages of the findings that no change of a procedure's values can cause or resolve."""
+    findings = (finding for text in texts for finding in lint_procedure(text).undeclared_lint_findings)
+    return [finding.message for finding in findings if finding.rule not in RULES_ABOUT_TIME_LIMITS]
 
 
 def find_yaml_lines_marked_as_copied(folder: Path) -> Iterator[RegulationFileFault]:

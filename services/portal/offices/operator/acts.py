@@ -86,15 +86,17 @@ async def legal_act_page(visit: PortalRequestContext) -> Response:
     names = [procedure["code"].partition("/")[2] for procedure in act_data["procedures"]]
     commands_route: Final = "/api/intake/v1/procedures/{act}/{procedure}/commands"
     values_route: Final = "/api/intake/v1/procedures/{act}/{procedure}/values"
+    is_in_use = act_data["archive"] or act_data["procedures"][0]["in_force"]
+    provider = act_data["procedures"][0]["provider"]
+    offices = await visit.api.read("/api/intake/v1/offices", provider=provider) if is_in_use else []
     commands, values = await asyncio.gather(
         asyncio.gather(*(visit.api.read(commands_route, act=code, procedure=name) for name in names)),
-        asyncio.gather(
-            *(visit.api.read(values_route, act=code, procedure=name) for name in names if act_data["archive"])
-        ),
+        asyncio.gather(*(visit.api.read(values_route, act=code, procedure=name) for name in names if is_in_use)),
     )
     return visit.render_page(
         "offices/operator/act.html",
         act=act_data,
+        lacks_address=any(office["office"] == provider and not office["address"] for office in offices),
         procedures=list(zip(act_data["procedures"], commands, strict=True)),
         values_by_procedure={one["procedure"]: one for one in values},
     )

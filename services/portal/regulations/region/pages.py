@@ -24,11 +24,11 @@ from services.portal.command import render_command_form
 from services.portal.command_sending import command_form_page
 from services.portal.form_types import FormValues, SubmittedForm
 from services.portal.forms import build_form_fields, build_request_body
-from services.portal.regulations.region import value_form
+from services.portal.regulations.region import contract, value_form
 from services.portal.regulations.region.stale_values import list_shown_values, merge_present_values
 from services.portal.regulations.region.value_form import Inputs, select_inputs_by_name_prefix
 from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM
-from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
+from services.portal.visit import GET_AND_POST, LANGUAGE_NAMES, PageRoute, PortalRequestContext
 
 CHECKS_ROUTE: Final = "/api/intake/v1/procedures/{act}/{procedure}/values/checks"
 SIGNED_FORM_STATE_INPUT_NAME = "values-of"
@@ -84,6 +84,14 @@ class RegionalValuesForm:
     def get_line(self, key: str) -> ValueLineResponse | None:
         return self.after["lines"].get(key) or self.before["lines"].get(key)
 
+    def list_languages_with_old_title(self, key: str) -> list[str]:
+        """Return the languages that the operator passed over when renaming the service or a criterion."""
+        old, new = (_find_regional_value(shown, key) or {} for shown in (self.before, self.after))
+        name = "name" if key == "title" else "title"
+        if key.partition("/")[0] not in ("title", "expertise", "scores") or not (old and new) or old[name] == new[name]:
+            return []
+        return [LANGUAGE_NAMES[language] for language, text in new[name].items() if text in old[name].values()]
+
     def list_changed_regional_values(self) -> list[tuple[str, ValueLineResponse | None, ValueLineResponse | None]]:
         """Return each regional value that the operator changed, as (key, old description or None, new description or None)."""
         old, new = self.before["lines"], self.after["lines"]
@@ -93,9 +101,10 @@ class RegionalValuesForm:
         return [(key, old.get(key), new.get(key)) for key in changed]
 
 
-def _find_regional_value(shown: ProcedureValuesResponse, key: str) -> object:
+def _find_regional_value(shown: ProcedureValuesResponse, key: str) -> FormValues | None:
     part, _, code = key.partition("/")
-    return shown["values"][part].get(code) if code else shown["values"][part]
+    value: FormValues | None = shown["values"][part].get(code) if code else shown["values"][part]
+    return value
 
 
 async def show_second_page_of_copy_legal_act_form(visit: PortalRequestContext) -> Response:
@@ -283,4 +292,5 @@ def _compute_values_digest(subject: FormState, typed: Inputs) -> str:
 ROUTES: tuple[PageRoute, ...] = (
     ("/services/{act}/{procedure}/take-over-act", show_second_page_of_copy_legal_act_form, ("POST",)),
     ("/acts/{act}/{procedure}/values", regional_values_page, GET_AND_POST),
+    *contract.ROUTES,
 )

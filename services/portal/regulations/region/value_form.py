@@ -14,8 +14,19 @@ from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.pasted import normalize_pasted_text
 
 Inputs = dict[str, str]
-MULTI_ROW_SECTIONS = ("gives", "rules", "terms", "documents", "refusal_grounds", "requisites")
-SINGLE_ROW_SECTIONS = ("asks", "means", "total", "eligibility", "channels", "units")
+MULTI_ROW_SECTIONS = ("gives", "rules", "terms", "documents", "refusal_grounds", "requisites", "expertise", "scores")
+SINGLE_ROW_SECTIONS = (
+    "asks",
+    "means",
+    "total",
+    "eligibility",
+    "channels",
+    "units",
+    "title",
+    "pass_mark",
+    "quorum",
+    "first_call",
+)
 TIME_LIMIT_FIELDS = ("term", "valid", "within")
 TITLE_FIELDS = ("title", "public_title", "name", "to", "text")
 NEW_ROW_MARKER = "new"
@@ -106,8 +117,12 @@ def _read_single_row(part: str, row: Inputs) -> FormValues | None:
         return {"online": "online" in row}
     if part == "units":
         return {"names": "\n".join(row.get("names", "").splitlines())}
+    if part == "first_call":
+        return {name: row[name] for name in ("opens", "closes", "tenge") if row.get(name)} or None
     fields = _read_row(part, row)
-    return fields if part == "means" or row.get("amount") or row.get("term.count") or fields.get("text") else None
+    if part in ("means", "title", "pass_mark", "quorum"):
+        return fields
+    return fields if row.get("amount") or row.get("term.count") or fields.get("text") else None
 
 
 def select_inputs_by_name_prefix(inputs: Inputs, key: str) -> Inputs:
@@ -117,7 +132,7 @@ def select_inputs_by_name_prefix(inputs: Inputs, key: str) -> Inputs:
 
 def _is_unused_new_row(row: Inputs) -> bool:
     is_started = any(
-        text for name, text in row.items() if name == "amount" or name.startswith(("title.", "public_title."))
+        text for name, text in row.items() if name in ("amount", "most") or name.startswith(("title.", "public_title."))
     )
     return row["row"] == NEW_ROW_MARKER and ("drop" in row or not is_started)
 
@@ -132,8 +147,8 @@ def _read_row(part: str, row: Inputs) -> FormValues:
     boxes = {"gives": () if row.get("row") == COLLAPSED_ROW_MARKER else ("up_to", "family"), "documents": ("required",)}
     fields |= {name: name in row for name in boxes.get(part, ())}
     fields |= {name: _read_integer(row[name]) for name in ("percent", "months") if name in row}
-    if "times" in row:
-        fields["times"] = _read_integer(row["times"]) if row["times"] else None
+    fields |= {name: row[name] for name in ("comparison", "share") if name in row}
+    fields |= {name: _read_integer(row[name]) if row[name] else None for name in ("times", "most") if name in row}
     if "amount" in row:
         fields["tenge" if row.get("unit") == "tenge" else "mci"] = row["amount"]
     if "day.day" in row:

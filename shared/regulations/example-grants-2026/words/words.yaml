@@ -6,9 +6,9 @@ fields:
     hint: {kk: "Сметадағы «Грант есебінен» бағанының жиыны", ru: "Итог столбца сметы «За счёт гранта»", en: "The total of the budget's column \"From the grant\""}
 summaries:
   innovation:
-    kk: "Бір бөлігін өзіңіз төлейтін жобаға берілетін ақша. Жобаны сарапшылар қарайды, комиссия балл қояды. Конкурстың қаражаты жеткенше, үздік жобалар жеңеді."
-    ru: "Деньги на проект, часть которого вы оплачиваете сами. Проект изучают эксперты, комиссия ставит баллы. Побеждают лучшие, пока хватает денег конкурса."
-    en: "Money for a project of which you pay a part yourself. Experts examine it, and a commission gives points. The best win, while the call's money lasts."
+    kk: "Жобаға берілетін ақша. Жобаны сарапшылар қарайды, комиссия балл қояды. Конкурстың қаражаты жеткенше, үздік жобалар жеңеді."
+    ru: "Деньги на ваш проект. Его изучают эксперты, комиссия ставит баллы. Побеждают лучшие, пока хватает денег конкурса."
+    en: "Money for your project. Experts examine it, and a commission gives points. The best win, while the call's money lasts."
 eligibility:
   innovation:
     kk: "Өңірде тіркелген жеке кәсіпкерлер мен заңды тұлғалар."

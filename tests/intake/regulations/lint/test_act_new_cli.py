@@ -69,7 +69,7 @@ def test_copy_of_a_template_says_what_it_keeps(tmp_path: Path) -> None:
 def test_copy_of_any_procedure_passes_lint_once_its_markers_are_removed(source: str, tmp_path: Path) -> None:
     folder = tmp_path / "abai-2027"
     exit_code, warning = run_act_new(folder, source)
-    assert (exit_code, "is invented" in warning) == (0, source.startswith("example-2026/"))
+    assert (exit_code, "is invented" in warning) == (0, source.startswith("example-"))
     assert not load_editions_from_act_folder(folder)[0].edition.act.example
     result = run_cli("lint", folder)
     assert (result.exit_code, "copied from another act" in result.stdout, result.stderr) == (1, True, "")

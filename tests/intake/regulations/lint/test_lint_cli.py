@@ -30,7 +30,7 @@ class TestLintOfBuiltInActs:
         result = run_cli("lint", "--json")
         assert result.exit_code == 0
         by_code = {p["procedure"]: p for p in json.loads(result.stdout)["procedures"]}
-        assert len(by_code) == 13
+        assert len(by_code) == 14
         (finding,) = [f for f in by_code["karaganda-2019/infrastructure"]["findings"] if f["rule"] == "two-terms"]
         assert finding["paragraphs"] == ["annex 2 §8.2", "annex 2 §5.2"]
         assert {r["value"] for r in finding["declared"]["readings"]} == {"5-working-days", "7-working-days"}
@@ -49,6 +49,7 @@ class TestLintOfBuiltInActs:
             "atyrau-2019/infrastructure": 5 + 4 + 11,
             "example-2026/competition": 2 + 3,
             "example-2026/hardship": 4 + 3 + 6 + 3,
+            "example-grants-2026/innovation": 0,  # it has no text
             "karaganda-2019/infrastructure": 5 + 5 + 3 + 5 + 16,
             "karaganda-2019/innovation-projects": 8 + 8 + 3 + 8 + 6,
             "karaganda-2019/new-business-ideas": 8 + 8 + 3 + 8 + 6,

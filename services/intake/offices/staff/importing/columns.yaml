@@ -28,6 +28,8 @@ roles:
   secretary: [комиссия хатшысы, секретарь комиссии, secretary of the commission]
   member: [мүше, комиссия мүшесі, член комиссии, кеңес мүшесі, член совета, member of the commission]
   chair: [комиссия төрағасы, председатель комиссии, chair of the commission]
+  institute-expert: [сарапшы, институт сарапшысы, жетекші сарапшы, эксперт, эксперт института, ведущий эксперт, expert]
+  institute-head: [институт басшысы, институттың басшысы, руководитель института, директор института, head of the institute]
   operator: [оператор]
 
 # Posts whose title also says at which of a settlement's offices the person works.

@@ -3,10 +3,9 @@
 Only changed values are written, so submitting the current values again does not change the edition's digest.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from functools import reduce
 from operator import getitem
-from typing import Any
 
 from pydantic import ValidationError
 
@@ -14,6 +13,12 @@ from services.intake.regulations.act.values import refusals
 from services.intake.regulations.act.values.benefit_titles import give_neutral_titles
 from services.intake.regulations.act.values.commands import ProcedureValues
 from services.intake.regulations.act.values.current import Values, dump_editable_settings, list_time_limits
+from services.intake.regulations.act.values.editing import (
+    AMOUNT_FIELDS,
+    update_list_entries_by_code,
+    write_changed_fields_into_rule,
+)
+from services.intake.regulations.act.values.selection import iter_errors_in_criteria, update_rules_of_selection
 from shared.calendar.term import Term
 from shared.procedure.basics import StepPrecondition
 from shared.procedure.benefit_checks import check_benefit_definitions
@@ -24,10 +29,6 @@ from shared.procedure.validation_messages import describe_regulation_error
 from shared.refusal import Refused, raise_combined_request_errors
 from shared.texts.strict_yaml import YamlKeyPath
 from shared.validation_messages import describe_validation_errors
-
-AMOUNT_FIELDS = ("mci", "tenge", "amount", "valid")
-DEFAULT_VALUE_BY_YAML_FIELD = {"up_to": False, "family": False, "required": True}
-"""The default of each YAML field whose default is not null. A field that has its default is left out of the file."""
 
 
 def drop_keys_specific_to_original_act(data: Values) -> None:
@@ -52,22 +53,25 @@ def apply_requested_values_to_procedure(data: Values, values: ProcedureValues, p
     given = values.model_dump(mode="json", exclude_unset=True, exclude={"gives": {"__all__": {"public_title"}}})
     current = dump_editable_settings(procedure, {})
     _raise_field_errors_with_path_prefix(pointer, _iter_errors_for_unknown_settings(current, given))
+    if values.title:
+        data["title"] = given["title"]["name"]
+    update_rules_of_selection(data, current, given)
     if "gives" in current:
-        _update_list_entries_by_code(data["gives"]["what"], current["gives"], given.get("gives", {}))
+        update_list_entries_by_code(data["gives"]["what"], current["gives"], given.get("gives", {}))
         give_neutral_titles(data["gives"]["what"], current["gives"], values)
     for part in ("rules", "documents", "refusal_grounds"):
-        _update_list_entries_by_code(data.get(part, []), current.get(part, {}), given.get(part, {}))
+        update_list_entries_by_code(data.get(part, []), current.get(part, {}), given.get(part, {}))
     if values.channels and given["channels"] != current["channels"]:
         data["channels"] = ["paper", "portal"] if values.channels.online else ["paper"]
     for key, start in (("asks", {}), ("total", {"from": {"moment": "receipt"}})):
         if given.get(key) is not None:
             data[key] = data.get(key) or start
-            _write_changed_fields_into_rule(data[key], current[key], given[key])
+            write_changed_fields_into_rule(data[key], current[key], given[key])
         elif key in given and current.get(key):
             del data[key]
     if means := {name: value for name, value in (given.get("means") or {}).items() if value or name == "paragraph"}:
         data["means"]["at_most"]["percent"] = means.pop("percent", current["means"]["percent"])
-        _write_changed_fields_into_rule(data["means"], current["means"], means)
+        write_changed_fields_into_rule(data["means"], current["means"], means)
     _update_time_limits(data, procedure, current["terms"], given.get("terms", {}))
     _raise_field_errors_with_path_prefix(
         pointer, _iter_errors_for_missing_or_conflicting_settings(data, procedure, given)
@@ -93,10 +97,11 @@ def _raise_field_errors_with_path_prefix(pointer: str, errors: Iterator[tuple[st
 
 
 def _iter_errors_for_unknown_settings(current: Values, given: Values) -> Iterator[tuple[str, Refused]]:
-    for part in ("gives", "asks", "means", "channels"):
+    for part in ("gives", "asks", "means", "channels", "expertise", "scores", "pass_mark", "quorum"):
         if given.get(part) and part not in current:
             yield f"/{part}", refusals.ValueNotInProcedure()
-    for part in ("gives", "documents", "refusal_grounds"):  # A mistyped code must not pass for a removal.
+    # A mistyped code must not pass for a removal.
+    for part in ("gives", "documents", "refusal_grounds", "expertise", "scores"):
         removed = {code for code, fields in given.get(part, {}).items() if fields is None}
         for code in sorted(removed - current.get(part, {}).keys()):
             yield f"/{part}/{code}", refusals.ValueNotInProcedure()
@@ -112,36 +117,6 @@ def _iter_errors_for_unknown_settings(current: Values, given: Values) -> Iterato
             yield f"/terms/{key}/paragraph", refusals.ValueNotInProcedure()
 
 
-def _update_list_entries_by_code(entries: list[Values], current: Values, given: Values) -> None:
-    """Change, add and remove entries of a list, such as benefits, by their codes."""
-    entries[:] = [entry for entry in entries if given.get(entry["code"], entry) is not None]
-    entries += [{"code": code} for code, fields in given.items() if fields is not None and code not in current]
-    for entry in entries:
-        if entry["code"] in given:
-            _write_changed_fields_into_rule(entry, current.get(entry["code"]), given[entry["code"]])
-
-
-def _write_changed_fields_into_rule(rule: Values, current: Mapping[str, Any] | None, given: Values) -> None:
-    """Write the changed fields into one rule of a procedure's YAML data, such as a benefit or a time limit.
-
-    `current` has the rule's present values, or is None for a new rule. A rule that cites no paragraph of the act is
-    marked as `assumed`.
-    """
-    if any(map(given.get, AMOUNT_FIELDS)):
-        rule.pop("amount", None)
-        given = dict.fromkeys(AMOUNT_FIELDS) | given
-    for name, value in given.items():
-        if value == (current or DEFAULT_VALUE_BY_YAML_FIELD).get(name):
-            continue
-        if value == DEFAULT_VALUE_BY_YAML_FIELD.get(name):
-            rule.pop(name, None)
-        else:
-            rule[name] = value
-    if current is None or given.get("paragraph", current.get("paragraph")) != current.get("paragraph"):
-        rule.pop("assumed", None)
-        rule.update({} if rule.get("paragraph") else {"assumed": True})
-
-
 def _update_time_limits(data: Values, procedure: Procedure, current: Values, given: Values) -> None:
     """Write changed time limits into a procedure's YAML data.
 
@@ -150,7 +125,10 @@ def _update_time_limits(data: Values, procedure: Procedure, current: Values, giv
     limits = list_time_limits(procedure)
     for key, fields in given.items():
         limit = limits[key]
-        _write_changed_fields_into_rule(reduce(getitem, limit.path, data), current[key], fields)  # type: ignore[arg-type]
+        old, new = (
+            {limit.key if name == "term" else name: one[name] for name in one} for one in (current[key], fields)
+        )
+        write_changed_fields_into_rule(reduce(getitem, limit.path, data), old, new)  # type: ignore[arg-type]
         places = data["actions"][limit.path[1]].get("also", ()) if limit.action else ()
         if limit.rule is None:
             others = (other for place in places for other in place.get("other_terms", ()))
@@ -167,6 +145,7 @@ def _iter_errors_for_missing_or_conflicting_settings(
 
     These errors replace the YAML loader's messages, because a person who fills in the form never sees the files.
     """
+    yield from iter_errors_in_criteria(data)
     benefits = data["gives"]["what"] if before.gives else []
     if before.gives and not benefits:
         yield "/gives", refusals.LastBenefitRemoved()
@@ -212,8 +191,12 @@ def _yaml_path_to_request_json_pointer(data: Values, loc: YamlKeyPath) -> str:
     match tuple(loc):
         case ("gives", "what", int(index), *_):
             return f"/gives/{data['gives']['what'][index]['code']}"
-        case ("documents" | "refusal_grounds" | "actions" as part, int(index), *_):
+        case ("documents" | "refusal_grounds" | "rules" | "actions" as part, int(index), *_):
             return f"/{'terms' if part == 'actions' else part}/{data[part][index]['code']}"
+        case ("body", "scores", *_):
+            return "/scores"
+        case ("body", "rules", *_):
+            return "/quorum"
         case ("fee", "ground"):
             return f"/refusal_grounds/{data['fee']['ground']}"
         case ("gives" | "asks" | "means" | "total" | "documents" | "refusal_grounds" | "channels" as part, *_):

@@ -4,15 +4,33 @@ The field names are those of the regulation's YAML format. An omitted field keep
 """
 
 import re
+from datetime import datetime
 from decimal import Decimal
-from typing import Annotated, Literal
+from fractions import Fraction
+from typing import Annotated, Literal, Self
 
-from pydantic import AfterValidator, BeforeValidator, Field, PlainSerializer, StringConstraints
+from pydantic import (
+    AfterValidator,
+    BeforeValidator,
+    Field,
+    PlainSerializer,
+    StringConstraints,
+    TypeAdapter,
+    model_validator,
+)
 
-from services.intake.regulations.act.values.refusals import AmbiguousMultiple, InvalidMultiple, InvalidParagraph
+from services.intake.regulations.act.values.refusals import (
+    AmbiguousMultiple,
+    CallNeedsBothTimes,
+    InvalidMultiple,
+    InvalidParagraph,
+    InvalidQuorum,
+)
 from shared.calendar.term import Term
 from shared.identity.number import parse_bin
 from shared.procedure.basics import MONTH_DAY_PATTERN, PARAGRAPH_REFERENCE_PATTERN, Code
+from shared.procedure.body import QUORUM_FRACTION_PATTERN
+from shared.procedure.calls import Call, LocalDateTime
 from shared.procedure.form_fields import RuleName
 from shared.procedure.rules import MAX_RULES
 from shared.texts.paragraphs import parse_article_reference
@@ -63,6 +81,11 @@ def _parse_paragraph_reference(text: str) -> str:
     raise InvalidParagraph
 
 
+def _require_plausible_local_time(time: datetime) -> datetime:
+    TypeAdapter(PlausibleDate).validate_python(time.date())
+    return Call.check_is_local_time(time)
+
+
 _PLAIN_NUMBER_SERIALIZER = PlainSerializer(format_plain_number, return_type=str)
 CalculationIndexMultiple = Annotated[
     Decimal,
@@ -77,6 +100,7 @@ _PrintedText = Annotated[str, StringConstraints(strip_whitespace=True, min_lengt
 TitleText = Annotated[_PrintedText, Field(max_length=1000), PRINTABLE_TEXT_VALIDATOR]
 OrganisationDetailText = Annotated[_PrintedText, Field(max_length=200), PRINTABLE_TEXT_VALIDATOR]
 EligibilityText = Annotated[_PrintedText, Field(max_length=4000)]
+CallTime = Annotated[LocalDateTime, AfterValidator(_require_plausible_local_time)]
 TimeLimitKey = Annotated[str, StringConstraints(max_length=200)]
 
 
@@ -138,6 +162,69 @@ class RuleValue(SourcedValue):
         BeforeValidator(_normalize_amount_in_monthly_calculation_indices),
         _PLAIN_NUMBER_SERIALIZER,
     ]
+
+
+class ServiceTitleValue(Command):
+    """The service's title. A new one also replaces its short names in `words.yaml`."""
+
+    name: ValueTitle
+
+
+class CriterionValue(Command):
+    """A criterion for which experts or a commission's members give from 0 to `most` points. A new one needs both fields."""
+
+    title: ValueTitle | None = None
+    most: int | None = Field(None, ge=1, le=100)
+
+
+class PassMarkValue(SourcedValue):
+    """The lowest mean of the members' points with which an application can win."""
+
+    value: Annotated[
+        Decimal,
+        Field(ge=0, lt=10**4, decimal_places=1, examples=["12.5"]),
+        BeforeValidator(_normalize_amount_in_monthly_calculation_indices),
+        _PLAIN_NUMBER_SERIALIZER,
+    ]
+
+
+class QuorumValue(SourcedValue):
+    """The share of a body's members who must be present."""
+
+    comparison: Literal["at_least", "more_than"]
+    share: str = Field(max_length=40, description="`more_than` needs one with a finite decimal form", examples=["2/3"])
+
+    @property
+    def fraction(self) -> Fraction:
+        text = normalize_pasted_text(self.share).replace(" ", "").replace(",", ".")
+        if not (QUORUM_FRACTION_PATTERN.fullmatch(text) or re.fullmatch(r"0\.[0-9]+", text)):
+            raise InvalidQuorum
+        return Fraction(text)
+
+    @model_validator(mode="after")
+    def check_share_is_possible(self) -> Self:
+        if self.comparison == "at_least":
+            is_possible = 0 < self.fraction <= 1
+        else:
+            is_possible = self.fraction < 1 and 10**40 % self.fraction.denominator == 0
+        if not is_possible:
+            raise InvalidQuorum
+        return self
+
+
+class FirstCallValue(Command):
+    """A call for applications. The times are local to the act's zone, and `tenge` is the money that the winners share."""
+
+    opens: CallTime
+    closes: CallTime
+    tenge: Tenge | None = None
+
+    @model_validator(mode="before")
+    @classmethod
+    def require_both_times(cls, given: object) -> object:
+        if isinstance(given, dict) and not given.keys() >= {"opens", "closes"}:
+            raise CallNeedsBothTimes
+        return given
 
 
 class IncomeThresholdValue(SourcedValue):
@@ -214,6 +301,7 @@ class ProcedureValues(Command):
     An omitted field keeps its current value.
     """
 
+    title: ServiceTitleValue | None = None
     gives: dict[Code, BenefitValue | None] = Field(
         {},
         max_length=MAX_ENTRIES_PER_FIELD,
@@ -225,6 +313,17 @@ class ProcedureValues(Command):
     rules: dict[RuleName, RuleValue] = Field(
         {}, max_length=MAX_RULES, description="The rules whose value is a plain number, by code"
     )
+    expertise: dict[Code, CriterionValue | None] = Field(
+        {},
+        max_length=MAX_ENTRIES_PER_FIELD,
+        description="The experts' criteria. Null removes one, and a new code adds one",
+    )
+    scores: dict[Code, CriterionValue | None] = Field(
+        {}, max_length=MAX_ENTRIES_PER_FIELD, description="The commission's criteria, like `expertise`"
+    )
+    pass_mark: PassMarkValue | None = None
+    quorum: QuorumValue | None = None
+    first_call: FirstCallValue | None = Field(None, description="Only in a takeover. Later, use the route `calls`")
     terms: dict[TimeLimitKey, TimeLimitValue] = Field(
         {},
         max_length=MAX_ENTRIES_PER_FIELD,

@@ -14,6 +14,7 @@ from shared.procedure.format import PROVIDER_OFFICE_CODE, PrescribedAction, Proc
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 
 CORRECTIONS_TIME_LIMIT_KEY = "corrections:answer"
+INSTITUTE_PARTY_CODE = "national-institute"
 Values = dict[str, Any]
 
 
@@ -22,7 +23,8 @@ class TimeLimitEntry(NamedTuple):
 
     - `path`: the keys that lead to the YAML mapping that holds the `term`.
     - `rule`: the rule that cites the act's paragraph for this limit. None for a limit in an action's `other_terms`.
-    - `action`: the action that the limit applies to. None for the applicant's time to correct documents.
+    - `action`: the action that the limit applies to. None for the applicant's time to correct documents or to repay.
+    - `key`: the limit's own key in that mapping.
     """
 
     path: tuple[str | int, ...]
@@ -31,6 +33,7 @@ class TimeLimitEntry(NamedTuple):
     action: PrescribedAction | None = None
     outcome: StepPrecondition | None = None
     runs_from: TimeLimitStartPoint | None = None
+    key: str = "term"
 
 
 def list_time_limits(procedure: Procedure) -> dict[str, TimeLimitEntry]:
@@ -47,17 +50,23 @@ def list_time_limits(procedure: Procedure) -> dict[str, TimeLimitEntry]:
             )
     if rule := procedure.corrections:
         limits[CORRECTIONS_TIME_LIMIT_KEY] = TimeLimitEntry(("corrections",), rule.term, rule)
+    for i, obligation in enumerate(procedure.obligations):
+        if term := obligation.repay_within:
+            limits[f"{obligation.code}:repay"] = TimeLimitEntry(
+                ("obligations", i), term, obligation, key="repay_within"
+            )
     return limits
 
 
 def list_organisations_printed_on_documents(procedure: Procedure) -> list[str]:
     """Return the codes of the organisations whose official details, such as the address, the procedure's documents print.
 
-    The provider comes first, then the other signers of contracts, then the higher body that hears complaints.
+    The provider comes first, then the other signers of contracts, the experts' institute and the higher body.
     """
     parts = (part for _, step in procedure.steps.values() for part in step.parts if part != APPLICANT_PARTY_CODE)
     signers = (part for part in parts if part in SIGNER_ROLE_BY_CONTRACT_PARTY)
-    return list(dict.fromkeys([PROVIDER_OFFICE_CODE, *signers, APPEAL_AUTHORITY_PARTY_CODE]))
+    institute = [INSTITUTE_PARTY_CODE] if procedure.expertise else []
+    return list(dict.fromkeys([PROVIDER_OFFICE_CODE, *signers, *institute, APPEAL_AUTHORITY_PARTY_CODE]))
 
 
 def dump_editable_settings(procedure: Procedure, requisites: Mapping[str, PartyOfficialDetails]) -> Values:
@@ -65,7 +74,7 @@ def dump_editable_settings(procedure: Procedure, requisites: Mapping[str, PartyO
 
     A setting is null if it applies to this procedure but is not set. It is left out if it does not apply.
     """
-    values: Values = {}
+    values: Values = {"title": {"name": procedure.title.model_dump()}, **_dump_rules_of_selection(procedure)}
     if gives := procedure.gives:
         values["gives"] = {
             benefit.code: _dump_editable_fields(benefit, commands.BenefitValue) for benefit in gives.what
@@ -93,13 +102,33 @@ def dump_editable_settings(procedure: Procedure, requisites: Mapping[str, PartyO
             for ground in procedure.refusal_grounds
         },
         "requisites": {
-            party: _dump_editable_organisation_details(party, requisites.get(party, PartyOfficialDetails()))
+            party: _dump_editable_organisation_details(procedure, party, requisites.get(party, PartyOfficialDetails()))
             for party in list_organisations_printed_on_documents(procedure)
         },
     }
 
 
-def _dump_editable_organisation_details(party: str, details: PartyOfficialDetails) -> Values:
+def _dump_rules_of_selection(procedure: Procedure) -> Values:
+    values: Values = {
+        part: {one.code: _dump_editable_fields(one, commands.CriterionValue) for one in rules.criteria}
+        for part, rules in (("expertise", procedure.expertise), ("scores", procedure.scores))
+        if rules
+    }
+    if scores := procedure.scores:
+        values["pass_mark"] = {"value": commands.format_plain_number(scores.at_least), "paragraph": scores.paragraph}
+    if procedure.body:
+        quorum = procedure.body.rules.quorum
+        values["quorum"] = {
+            "comparison": "at_least" if quorum.at_least else "more_than",
+            "share": quorum.at_least or commands.format_plain_number(quorum.more_than or Decimal(0)),
+            "paragraph": procedure.body.rules.paragraph,
+        }
+    return values
+
+
+def _dump_editable_organisation_details(procedure: Procedure, party: str, details: PartyOfficialDetails) -> Values:
+    if party == INSTITUTE_PARTY_CODE and not any(party in step.parts for _, step in procedure.steps.values()):
+        return details.model_dump(include={"name"})  # It signs no contract, and its conclusion prints only the name.
     if party == APPEAL_AUTHORITY_PARTY_CODE:
         return {"to": details.to and details.to.model_dump(), "address": details.address}
     return details.model_dump(exclude={"to"})

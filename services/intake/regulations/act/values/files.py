@@ -145,7 +145,7 @@ def _write_settlements(folder: Path, provider: str, values: ProcedureValues) -> 
 
 
 def _update_display_names(folder: Path, before: Procedure, after: Procedure, values: ProcedureValues) -> None:
-    """Write the public page's texts, and remove the names of what was removed and of documents with a new title.
+    """Write the public page's texts, and remove the names of what was removed or has a new title.
 
     Pages show a display name instead of the title, so an old display name would hide the new title.
     """
@@ -164,6 +164,9 @@ def _update_display_names(folder: Path, before: Procedure, after: Procedure, val
         "documents": {code: name for code, name in old_words.get("documents", {}).items() if code in documents},
         "benefits": {code: name.model_dump(exclude_none=True) for code, name in public.items() if code in benefits},
     }
+    if after.title != before.title:
+        for part in ("procedures", "services"):
+            parts[part] = {code: name for code, name in old_words.get(part, {}).items() if code != after.code}
     words = old_words | {part: names for part, names in parts.items() if names or part in old_words}
     if words != old_words:
         update_yaml_file(path, words)

@@ -30,8 +30,9 @@ from services.intake.regulations.act.values.current import (
     list_organisations_printed_on_documents,
 )
 from services.intake.regulations.act.values.eligibility import update_eligibility
+from services.intake.regulations.act.values.first_call import build_first_call
 from services.intake.regulations.act.values.lines import ProcedureValuesDescriber
-from services.intake.regulations.act.values.refusals import ActNotAmendable, AmendmentOutsideAct
+from services.intake.regulations.act.values.refusals import ActNotAmendable, AmendmentOutsideAct, ValueNotInProcedure
 from services.intake.regulations.act.values.schemas import ProcedureValuesResponse
 from services.intake.regulations.act.values.settlements import format_settlements, update_settlements
 from shared.case.money.figures import load_entered_reference_amounts
@@ -65,6 +66,10 @@ async def preview_procedure_values(
     if check.takeover:
         use_regional_reference_for_income_limit(data)
         marked = _list_yaml_keys_to_review_in_regional_copy(latest.edition)
+    else:
+        _refuse_first_call(check.values)
+    if call := check.values.first_call:
+        build_first_call(latest.edition, call, check.since, work.now, "/values")
     procedure = await asyncio.to_thread(apply_requested_values_to_procedure, data, check.values)
     requisites = {} if check.takeover else await _load_printed_organisation_details(work, latest.edition)
     values = dump_editable_settings(procedure, _apply_organisation_detail_changes(procedure, requisites, check.values))
@@ -75,6 +80,11 @@ async def preview_procedure_values(
         language,
     )
     values = _add_public_texts(values, describer.edition)
+    if check.takeover and procedure.calls:
+        values["first_call"] = call and call.model_dump(mode="json")
+    lines = describer.describe_each_setting(values, act.units)
+    if not check.takeover and procedure.calls and procedure.calls.find_open_application_period(work.now, act.zone):
+        describer.warn_of_divided_ranking(lines, latest.edition.procedure)
     return ProcedureValuesResponse(
         procedure=code,
         title=getattr(get_display_names(latest.edition).short, language),
@@ -82,11 +92,20 @@ async def preview_procedure_values(
         version=aggregate.version if aggregate else None,
         since=act.in_force.since,
         for_list=procedure.people is not None,
+        has_calls=procedure.calls is not None,
+        awards_sum=procedure.awards_sum,
+        has_contract=procedure.result == "contract",
         mci=describer.find_calculation_index(),
         values=values,
-        lines=describer.describe_each_setting(values, act.units),
+        lines=lines,
         uncompared=describer.build_headings_of_settings_to_review(marked or ()),
     )
+
+
+def _refuse_first_call(values: ProcedureValues) -> None:
+    """A published act has its own command for calls, which also checks them against each other."""
+    if values.first_call:
+        raise ValueNotInProcedure().attach_to_field("/values/first_call")
 
 
 def _choose_day_of_rates(check: CheckProcedureValues, today: date, in_force_since: date) -> date:
@@ -133,6 +152,7 @@ async def amend_values(work: UnitOfWork, acting: ActorContext, code: str, comman
     if aggregate is None or (archive := aggregate.archive_bytes) is None:
         raise ActNotAmendable
     acting.require_current_version(aggregate)
+    _refuse_first_call(command.values)
     first_day, until = min(p.edition.act.in_force.since for p in editions), latest.act.in_force.until
     if command.since and (command.since < first_day or (until and command.since >= until)):
         raise AmendmentOutsideAct
@@ -140,7 +160,9 @@ async def amend_values(work: UnitOfWork, acting: ActorContext, code: str, comman
     if amended := await asyncio.to_thread(
         _build_amended_act_archive, archive, latest.procedure.code, command, requisites
     ):
-        await publish_legal_act(work, acting, await parse_act_archive(amended), amended, ())
+        parsed = await parse_act_archive(amended)
+        parsed.drop_notes_on_steps(kept=aggregate.undecided)
+        await publish_legal_act(work, acting, parsed, amended, ())
     return code
 
 

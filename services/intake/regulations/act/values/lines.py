@@ -5,7 +5,7 @@ Each description also gives the amount in tenge, if there is one, and the linter
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 from decimal import Decimal
 from functools import cached_property
 
@@ -18,6 +18,7 @@ from services.intake.regulations.act.values.schemas import ValueLineResponse
 from services.intake.regulations.act.values.settlements import Settlements
 from services.intake.regulations.lint.durations import convert_time_limit_to_duration
 from services.intake.regulations.lint.finding import ProcedureLintInput
+from services.intake.regulations.lint.ranking import find_early_ranking_limit
 from services.intake.regulations.lint.report import lint_procedure
 from shared.calendar.reason import BABEL_LOCALES
 from shared.calendar.term import Term
@@ -26,12 +27,14 @@ from shared.procedure.basics import TimeLimitStartPoint
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE, NON_LEAP_YEAR, BenefitDefinition, StatedAmount
 from shared.procedure.calculator import Calculator
 from shared.procedure.display_names import format_time_limit, get_custom_display_names, get_participant_title
+from shared.procedure.explanation import format_decimal
 from shared.procedure.figures import (
     OperatorEnteredReferenceAmounts,
     find_reference_amount,
     get_reference_amount_title,
 )
-from shared.procedure.format import PrescribedAction
+from shared.procedure.format import PrescribedAction, Procedure
+from shared.procedure.obligations import Obligation
 from shared.procedure.stated_amounts import find_amount_in_tenge, find_income_limit
 from shared.texts.amounts import format_money
 from shared.texts.languages import Language
@@ -43,7 +46,7 @@ REVIEW_HEADING_BY_YAML_KEY = {
     **{
         key: key for key in ("gives", "asks", "means", "total", "documents", "title", "form", "refusal_grounds", "body")
     },
-    **{key: key for key in ("expertise", "offices", "working_time", "eligibility")},
+    **{key: key for key in ("expertise", "offices", "working_time", "eligibility", "obligations", "rules")},
     **dict.fromkeys(("applicants", "channels", "calls", "portal", "people", "originals", "fee"), "filing"),
     **dict.fromkeys(("result", "given", "ends", "withdrawal", "corrections", "suspension", "extension"), "steps"),
 }
@@ -73,6 +76,12 @@ class ProcedureValuesDescriber:
         }
         lines |= self._describe_max_requested_amount() if "asks" in values else {}
         lines |= self._describe_income_threshold() | self._describe_numbers_of_rules()
+        lines["title"] = ValueLineResponse(
+            title=self._render_text("title"), says=values["title"]["name"][self.language]
+        )
+        lines |= self._describe_selection(values)
+        if "first_call" in values:
+            lines["first_call"] = self._describe_first_call(values["first_call"])
         lines |= {
             f"terms/{key}": self._describe_time_limit(limit) for key, limit in list_time_limits(procedure).items()
         }
@@ -98,6 +107,11 @@ class ProcedureValuesDescriber:
             if key in lines:
                 lines[key].findings.append(finding)
         return lines
+
+    def warn_of_divided_ranking(self, lines: dict[str, ValueLineResponse], before: Procedure) -> None:
+        """Call it while a call is open. One sitting ranks only applications that have the same rules of the body."""
+        if before.scores and before.body != self.edition.procedure.body:
+            lines["pass_mark"].findings.append(self._render_text("divided-ranking"))
 
     def build_headings_of_settings_to_review(self, marked: Iterable[str]) -> dict[str, str]:
         parts = (
@@ -131,11 +145,37 @@ class ProcedureValuesDescriber:
     def _describe_numbers_of_rules(self) -> dict[str, ValueLineResponse]:
         return {
             f"rules/{rule.code}": ValueLineResponse(
-                title=getattr(rule.title, self.language), says=self._format_number(Decimal(rule.value or 0))
+                title=getattr(rule.title, self.language), says=format_decimal(Decimal(rule.value or 0), self.language)
             )
             for rule in self.edition.procedure.rules
             if rule.is_plain_number
         }
+
+    def _describe_selection(self, values: Values) -> dict[str, ValueLineResponse]:
+        lines = {
+            f"{part}/{code}": ValueLineResponse(
+                title=criterion["title"][self.language], says=self._render_text("points", most=criterion["most"])
+            )
+            for part in ("expertise", "scores")
+            for code, criterion in values.get(part, {}).items()
+        }
+        if scores := self.edition.procedure.scores:
+            lines["pass_mark"] = ValueLineResponse(
+                title=self._render_text("pass-mark"),
+                says=self._format_number(scores.at_least),
+                hint=self._render_text("pass-mark-of", most=scores.most),
+            )
+        if quorum := values.get("quorum"):
+            says = self._render_text(f"quorum-{quorum['comparison']}", share=quorum["share"])
+            lines["quorum"] = ValueLineResponse(title=self._render_text("quorum"), says=says)
+        return lines
+
+    def _describe_first_call(self, call: Values | None) -> ValueLineResponse:
+        title = self._render_text("first-call")
+        if call is None:
+            return ValueLineResponse(title=title, says=self._render_text("no-call"))
+        period = " – ".join(f"{datetime.fromisoformat(call[end]):%d.%m.%Y %H:%M}" for end in ("opens", "closes"))
+        return ValueLineResponse(title=title, says=period, tenge=call["tenge"] and f"{Decimal(call['tenge']):.2f}")
 
     def _describe_benefit(self, benefit: BenefitDefinition) -> ValueLineResponse:
         amount, tenge = self._describe_amount(benefit)
@@ -216,6 +256,10 @@ class ProcedureValuesDescriber:
 
     def _describe_time_limit(self, limit: TimeLimitEntry) -> ValueLineResponse:
         says = self._format_time_limit(limit.term)
+        if isinstance(limit.rule, Obligation):
+            return ValueLineResponse(
+                title=self._render_text("repay"), says=says, hint=getattr(limit.rule.title, self.language)
+            )
         if limit.action is None:
             return ValueLineResponse(title=self._render_text("corrections"), says=says)
         title = getattr(limit.action.title, self.language)
@@ -243,6 +287,8 @@ class ProcedureValuesDescriber:
 
     def _iter_time_limit_lint_findings(self) -> Iterator[tuple[str, str]]:
         """Yield (setting's key, message) for each linter finding that the operator can fix by changing a time limit."""
+        if early := find_early_ranking_limit(self.edition.procedure):
+            yield f"terms/{early.action.code}", self._render_text(f"ranking-before-{early.before}")
         report = lint_procedure(ProcedureLintInput(self.edition.act, self.edition.procedure))
         for finding in report.undeclared_lint_findings:
             match finding.rule:

@@ -108,3 +108,51 @@ class InvalidParagraph(Refused, ValueError):
     """The text is not a reference to a paragraph of a legal act, such as `§9.6`."""
 
     status = 422
+
+
+class InvalidQuorum(Refused, ValueError):
+    """The text is not a share of a body's members that can be present, such as `2/3` or `0.5`."""
+
+    status = 422
+
+
+class LastCriterionRemoved(Refused):
+    """Experts, and a commission that gives points, need at least one criterion."""
+
+    status = 422
+    field = "/values"
+
+
+class CriterionNeedsPoints(Refused):
+    """A criterion needs the most points that can be given for it."""
+
+    status = 422
+    field = "/values"
+
+
+class PassMarkOutOfReach(Refused):
+    """The pass mark is above the `most` points that the criteria give together, so nobody could win."""
+
+    status = 422
+    field = "/values"
+    param_names = ("most",)
+
+
+class CallNeedsBothTimes(Refused, ValueError):
+    """A call's opening or closing time is missing."""
+
+    status = 422
+
+
+class CallOpensBeforeAct(Refused):
+    """The call would open before its act is in force."""
+
+    status = 422
+    field = "/values"
+
+
+class SettlementsRequired(Refused):
+    """One of the copied procedures has an office in each settlement, and the request names no settlement."""
+
+    status = 422
+    field = "/units"

@@ -41,13 +41,14 @@ def list_yaml_keys_confirmed_by_operator(current: Values, values: ProcedureValue
     lists = {
         "gives": set(values.gives),
         "rules": set(values.rules),
+        "expertise": set(values.expertise),
         "documents": set(values.documents),
         "refusal_grounds": set(values.refusal_grounds),
     }
     unnamed_actions = {key.partition(":")[0] for key in current["terms"].keys() - values.terms.keys()}
     return {
         *(part for part, given in lists.items() if given and given >= set(current.get(part, ()))),
-        *(values.model_fields_set & {"asks", "means", "total", "channels"}),
+        *(values.model_fields_set & {"title", "asks", "means", "total", "channels"}),
         *(ACTION_YAML_PATH_PREFIX + key for key in values.terms.keys() - unnamed_actions),
     }
 

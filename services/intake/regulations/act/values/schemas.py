@@ -27,6 +27,9 @@ class ProcedureValuesResponse(BaseModel):
     version: int | None = Field(description="Send it as `If-Match`, so that an amendment cannot overwrite a newer one")
     since: date = Field(description="The first day of this edition")
     for_list: bool = Field(description="Whether the benefits go to a list of people on a fixed day")
+    has_calls: bool = Field(False, description="Whether applications are accepted only during a call")
+    awards_sum: bool = Field(False, description="Whether a body grants a requested sum, so that a call can have money")
+    has_contract: bool = Field(False, description="Whether the commission service has a sample contract for it")
     mci: str | None = Field(description="The monthly calculation index in tenge, if it is known", examples=["4325.00"])
     values: dict[str, Any] = Field(
         description="A `ProcedureValues`, as the takeover and an amendment accept it. A part that the procedure could"
