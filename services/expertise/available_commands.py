@@ -7,6 +7,7 @@ from services.expertise import api, handlers
 from services.expertise.domain import ExpertExamination
 from services.expertise.draft import Draft, DraftKind
 from services.expertise.form_values import get_form_values, list_form_values
+from services.expertise.materials import list_examined_files
 from shared.case.case import Case
 from shared.identity.tokens import Caller
 from shared.texts.languages import Language
@@ -57,11 +58,13 @@ def _list_opinion_and_conclusion_commands(
     case: Case, examination: ExpertExamination, drafts: Mapping[DraftKind, Draft], caller: Caller, language: Language
 ) -> Iterator[CandidateCommand]:
     path_params, own_opinion = {"application": case.application}, examination.opinions.get(caller.account)
+    shown = {"files_seen": list(list_examined_files(case, examination))}
     highest = {"points": {scale.criterion: scale.most for scale in examination.scales}}
     yield CandidateCommand(
         "opine",
         handlers.give_opinion,
         path_params,
+        shown,
         schema=_build_findings_fields(case, language, "opinion"),
         example=highest,
         step_kind=None if own_opinion else "examine",  # an opinion already given can be changed
@@ -72,7 +75,7 @@ def _list_opinion_and_conclusion_commands(
         "conclude",
         handlers.file_conclusion,
         path_params,
-        {"version_seen": examination.version},
+        {"version_seen": examination.version, **shown},
         schema=fields,
         example=highest,
         step_kind="examine",
@@ -83,7 +86,7 @@ def _list_opinion_and_conclusion_commands(
             "correct-conclusion",
             handlers.correct_conclusion,
             path_params,
-            {"must_differ": True},
+            {"must_differ": True, **shown},
             schema=fields,
             example=highest,
             present_values=list_form_values(examination.conclusions[-1].findings),

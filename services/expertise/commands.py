@@ -15,6 +15,8 @@ CriterionCode = Annotated[str, Field(max_length=100)]
 CommentsByCriterion = Annotated[
     dict[CriterionCode, NonEmptyInputText], Field(max_length=100, description="A comment for each criterion's code")
 ]
+MAX_FILES_SEEN = 2000
+FilesSeen = Annotated[tuple[Digest, ...], Field(max_length=MAX_FILES_SEEN)] | None
 ReportDigests = Annotated[
     tuple[Digest, ...],
     Field(
@@ -46,6 +48,11 @@ class SubmitExpertFindings(BackdatableCommand):
     points: dict[str, int] = Field(default_factory=dict, max_length=100, examples=[{"novelty": 4, "feasibility": 3}])
     recommended: bool
     words: NonEmptyInputText
+    files_seen: FilesSeen = Field(
+        None,
+        description="The examination's `files` that the expert was shown, which the findings then cover. Refused if "
+        "they have changed. Without it, the findings cover the examination's `materials`",
+    )
     comments: CommentsByCriterion = Field(default_factory=dict)
 
 

@@ -28,7 +28,8 @@ class ExpertFindings(FrozenModel):
     """The points, recommendation and reasoning of an expert's opinion or of the experts' conclusion.
 
     `words` is the reasoning, and `comments` holds a remark per criterion. Both are encrypted with the applicant's key.
-    `report` holds the digests of the files attached to an opinion.
+    `report` holds the digests of the files attached to an opinion. `materials` are the examined files, unless they
+    are those with which the examination was opened.
     """
 
     points: dict[str, int]
@@ -36,6 +37,10 @@ class ExpertFindings(FrozenModel):
     words: Personal
     comments: dict[str, Personal] = {}
     report: tuple[str, ...] = ()
+    materials: tuple[str, ...] | None = None
+
+    def get_materials(self, first: tuple[str, ...]) -> tuple[str, ...]:
+        return first if self.materials is None else self.materials
 
     @property
     def comment_texts(self) -> dict[str, str | None]:
@@ -83,12 +88,18 @@ def build_conclusion_text(
     reason: str | None = None,
 ) -> str:
     """Return the canonical JSON of a conclusion, with its underlying opinions and the digests of the examined
-    documents.
+    documents. `materials` are the examination's first ones. An opinion lists its own only if they differ.
     """
+    covered = findings.get_materials(materials)
+
+    def serialize_opinion(opinion: ExpertFindings) -> dict[str, object]:
+        own = opinion.get_materials(materials)
+        return _serialize_findings(opinion) | ({"materials": list(own)} if own != covered else {})
+
     content = {
         "application": str(application),
-        "materials": list(materials),
-        "opinions": {str(expert): _serialize_findings(opinion) for expert, opinion in opinions.items()},
+        "materials": list(covered),
+        "opinions": {str(expert): serialize_opinion(opinion) for expert, opinion in opinions.items()},
         "conclusion": _serialize_findings(findings),
         "corrects": corrects,
         "reason": reason,

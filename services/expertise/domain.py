@@ -188,6 +188,11 @@ class ExpertExamination(Aggregate):
 
     # -- reading
 
+    @property
+    def covered_materials(self) -> tuple[str, ...]:
+        """The files that the latest conclusion covers or, until there is one, those that the examination began with."""
+        return self.conclusions[-1].findings.get_materials(self.materials) if self.conclusions else self.materials
+
     def get_earliest_allowed_action_time(self, *, after_all_activity: bool) -> datetime:
         """Return the earliest time to which a command on this examination may be backdated.
 

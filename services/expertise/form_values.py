@@ -1,4 +1,7 @@
-"""The values with which an expert's form starts: the draft, or else the opinion that they have filed."""
+"""The values with which an expert's form starts: the draft, or else the opinion that they have filed.
+
+A conclusion starts from the opinion only if its author is the sole expert.
+"""
 
 from collections.abc import Mapping
 from uuid import UUID
@@ -16,7 +19,7 @@ def get_form_values(
 ) -> dict[str, object]:
     if kind in drafts and (content := drafts[kind].content.text):
         return dict(from_json(content))
-    filed = examination.opinions.get(expert) if kind == "opinion" else None
+    filed = examination.opinions.get(expert) if kind == "opinion" or examination.experts == (expert,) else None
     return list_form_values(filed) if filed else {}
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import datetime
+from typing import cast
 from uuid import UUID
 
 from services.expertise.access import API_PREFIX
@@ -23,7 +24,8 @@ from services.expertise.conclusion_documents import (
 )
 from services.expertise.domain import ExpertExamination
 from services.expertise.draft import DraftKind, ExpertDrafts
-from services.expertise.form_values import digest_form_values
+from services.expertise.form_values import digest_form_values, get_form_values
+from services.expertise.materials import accept_files_seen
 from services.expertise.opening import build_new_expert_examination
 from services.expertise.projections import filter_accounts_on_deciding_commission
 from services.expertise.refusals import (
@@ -39,6 +41,7 @@ from shared.case.case import Case
 from shared.case.examination import EXAMINATION_STEP_KIND
 from shared.case.loading import load_case
 from shared.case.people.parties import select_officials_who_are_parties
+from shared.case.uploads import require_uploaded_files
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, copy_without_signatures
 from shared.identity.roles import Role
@@ -93,7 +96,8 @@ async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command
     )
-    examination.give_opinion(acting.account, _build_expert_findings(case, command, command.report), at)
+    await _require_uploaded_report(work, case, examination, acting.account, command.report)
+    examination.give_opinion(acting.account, _build_expert_findings(case, examination, command, command.report), at)
     await _drop_draft(work, examination, acting.account, "opinion")
     return _save_examination(work, examination)
 
@@ -109,6 +113,7 @@ async def keep_expert_draft(work: UnitOfWork, acting: ActorContext, application:
     drafts = drafts or ExpertDrafts(case.application, examination.step, acting.account)
     if command.replaces not in (None, digest_form_values(examination, drafts.drafts, acting.account, command.of)):
         raise ExpertDraftChanged
+    await _require_uploaded_report(work, case, examination, acting.account, command.report)
     content = command.model_dump_json(exclude={"of", "replaces"})
     drafts.keep_draft(command.of, Personal(person=case.person, text=content), work.now)
     work.save_aggregate(drafts)
@@ -134,7 +139,7 @@ async def file_conclusion(
     if not examination.conclusions and command.version_seen not in (None, examination.version):
         raise OpinionsChanged
     institute = await load_institute_name(work, case)
-    examination.file_conclusion(acting.account, _build_expert_findings(case, command), at, institute)
+    examination.file_conclusion(acting.account, _build_expert_findings(case, examination, command), at, institute)
     await _drop_draft(work, examination, acting.account, "conclusion")
     return await _sign_conclusion_and_save(work, issuer, case, examination, command.signature)
 
@@ -156,7 +161,7 @@ async def correct_conclusion(
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command
     )
-    findings = _build_expert_findings(case, command)
+    findings = _build_expert_findings(case, examination, command)
     examination.correct_conclusion(acting.account, findings, command.reason, at, await load_institute_name(work, case))
     if command.must_differ and not examination.pending_events:
         raise ConclusionUnchanged
@@ -232,13 +237,27 @@ async def _check_command_and_load_examination(
     return at, case, examination
 
 
-def _build_expert_findings(case: Case, command: SubmitExpertFindings, report: Sequence[str] = ()) -> ExpertFindings:
+async def _require_uploaded_report(
+    work: UnitOfWork, case: Case, examination: ExpertExamination, expert: UUID, report: Sequence[str]
+) -> None:
+    """Check only the files that the expert adds. An earlier release did not announce those that it had stored."""
+    own = await find_drafts(work, examination, expert) if report else None
+    attached = cast(
+        "list[str]", get_form_values(examination, own.drafts if own else {}, expert, "opinion").get("report", [])
+    )
+    await require_uploaded_files(work, case, set(report).difference(attached), "/report")
+
+
+def _build_expert_findings(
+    case: Case, examination: ExpertExamination, command: SubmitExpertFindings, report: Sequence[str] = ()
+) -> ExpertFindings:
     return ExpertFindings(
         points=command.points,
         recommended=command.recommended,
         words=Personal(person=case.person, text=command.words),
         comments={code: Personal(person=case.person, text=text) for code, text in command.comments.items()},
         report=tuple(dict.fromkeys(report)),
+        materials=accept_files_seen(case, examination, command.files_seen),
     )
 
 

@@ -62,7 +62,7 @@ def _build_conclusion_filed_event(
 ) -> ExpertiseConcluded:
     return ExpertiseConcluded(
         happened_at=event.at,
-        step=case.build_step_completion_data(examination.step, at=event.at, pins=examination.materials),
+        step=case.build_step_completion_data(examination.step, at=event.at, pins=examination.covered_materials),
         digest=event.digest,
         recommended=event.findings.recommended,
         points=event.findings.points,

@@ -10,6 +10,7 @@ from services.expertise.conclusion import ExpertConclusion, ExpertFindings
 from services.expertise.domain import ExpertExamination
 from services.expertise.draft import Draft, DraftKind
 from services.expertise.form_values import digest_form_values
+from services.expertise.materials import ExaminedFileResponse, describe_examined_files
 from shared.case.case import Case
 from shared.case.people.officials import Official
 from shared.contracts.canonical import digest_of
@@ -18,6 +19,7 @@ from shared.eds.evidence import DigitalSignatureEvidence
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.procedure.format import TrilingualName
+from shared.texts.languages import Language
 
 PersonalText = str | None
 """Personal text, or None if the person was erased."""
@@ -60,6 +62,7 @@ class ExpertFindingsResponse(BaseModel):
 @published_as("OpinionShown")
 class ExpertOpinionResponse(ExpertFindingsResponse):
     expert: UUID
+    materials: list[str] = Field(description="The digests of the files that the opinion covers")
     report: list[str] = Field(description="The digests of the attached files, which intake serves as the case's scans")
 
 
@@ -87,7 +90,9 @@ class ExpertExaminationResponse(BaseModel):
     """The expert examination of one application.
 
     - `version`: the value to send in the If-Match header of a command.
-    - `materials`: the SHA-256 digests of the examined documents.
+    - `materials`: the SHA-256 digests of the files that the latest conclusion covers or, until there is one, of those
+      with which the examination began.
+    - `files`: the files to show to an expert now, by digest. Send the digests as `files_seen`.
     - `conflicts`: the experts who declared a conflict of interest. Only the institute's head, the auditor and the
       declaring expert see the reason.
     - `opinions`: the experts' individual opinions. Until the conclusion is filed, an expert sees only their own. The
@@ -103,6 +108,7 @@ class ExpertExaminationResponse(BaseModel):
     step: str
     project: dict[str, str]
     materials: list[str]
+    files: dict[str, ExaminedFileResponse]
     criteria: list[ExaminationCriterionResponse]
     since: AwareDatetime | None = Field(description="The start of the time limit; null once concluded")
     due: AwareDatetime | None
@@ -154,6 +160,7 @@ def build_examination_response(
     evidence_by_digest: Mapping[str, DigitalSignatureEvidence | None],
     officials: Mapping[UUID, Official],
     drafts: Mapping[DraftKind, Draft],
+    language: Language,
 ) -> ExpertExaminationResponse:
     """`evidence_by_digest` holds the proof of each conclusion's digital signature."""
     open_step = case.progress.get_open_step(examination.step)
@@ -165,7 +172,8 @@ def build_examination_response(
         provider=case.registered.provider,
         step=examination.step,
         project=_serialize_applicant_project(case),
-        materials=list(examination.materials),
+        materials=list(examination.covered_materials),
+        files=describe_examined_files(case, examination, language),
         criteria=list_examination_criteria(examination, case),
         since=open_step.since if open_step else None,
         due=due.at if due else None,
@@ -198,7 +206,12 @@ def _can_read_expert_text(caller: Caller, case: Case, expert: UUID) -> bool:
 def _list_visible_opinions(examination: ExpertExamination, case: Case, caller: Caller) -> list[ExpertOpinionResponse]:
     sees_all = bool(examination.conclusions) or caller.account == examination.lead
     visible = {e: f for e, f in examination.opinions.items() if sees_all or _can_read_expert_text(caller, case, e)}
-    return [ExpertOpinionResponse(expert=e, report=f.report, **_serialize_findings(f)) for e, f in visible.items()]
+    return [
+        ExpertOpinionResponse(
+            expert=e, report=f.report, materials=f.get_materials(examination.materials), **_serialize_findings(f)
+        )
+        for e, f in visible.items()
+    ]
 
 
 def list_examination_criteria(examination: ExpertExamination, case: Case) -> list[ExaminationCriterionResponse]:

@@ -2140,6 +2140,12 @@ class CaseConclusionResponse(TypedDict):
 
 
 @final
+class ExaminedFileResponse(TypedDict):
+    title: str
+    is_later: bool
+
+
+@final
 class ExaminationCriterionResponse(TypedDict):
     code: str
     title: TrilingualName | None
@@ -2153,6 +2159,7 @@ class ExpertOpinionResponse(TypedDict):
     words: str | None
     comments: dict[str, str | None]
     expert: str
+    materials: list[str]
     report: list[str]
 
 
@@ -2197,6 +2204,7 @@ class ExpertExaminationResponse(TypedDict):
     step: str
     project: dict[str, str]
     materials: list[str]
+    files: dict[str, ExaminedFileResponse]
     criteria: list[ExaminationCriterionResponse]
     since: str | None
     due: str | None
@@ -2706,6 +2714,8 @@ CaseMessageResponse = TypedDict("CaseMessageResponse", {
     "text": str | None,
     "document": str | None,
     "document_title": str | None,
+    "scans": list[str],
+    "removed_scans": int,
     "with_expert": bool,
 })
 
@@ -4513,6 +4523,8 @@ class EvaluationObjectionResponse(TypedDict):
     words: str
     at: str
     answer: AnswerToObjection | None
+    scans: list[str]
+    removal_reasons: list[str]
 
 
 @final

@@ -47,7 +47,7 @@ DRY_RUN_MODE_BY_QUERY_PARAMETER = {"check": "1", "text": "text"}
 
 The page's JavaScript sends `check` to validate the fields, and `text` to get the text that the user must sign.
 """
-REFUSALS_OF_OUTDATED_OFFER = ("opinions-changed", "sum-changed")
+REFUSALS_OF_OUTDATED_OFFER = ("opinions-changed", "materials-changed", "sum-changed")
 """The form then needs the new digest or sum."""
 REDIRECT_PATH_BY_COMMAND = {
     **dict.fromkeys(("register", "register-again", "give-code"), "/cases/{id}/receipt"),

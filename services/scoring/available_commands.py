@@ -29,14 +29,19 @@ from services.scoring.evaluation.handlers import (
     send_sheet_for_objections,
 )
 from services.scoring.evaluation.objections import load_objection_rules
+from services.scoring.evaluation.scans_api import remove_objection_scan
 from services.scoring.evaluation.stages import build_stage_progress
 from services.scoring.importing import api as imports
 from services.scoring.reporting.available_commands import build_add_organisation_command
 from services.scoring.sheet.edition import ScoringRulesEdition
 from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.fields import (
+    DocumentOption,
     Option,
+    amend_field,
     choice_field,
+    documents_field,
     group_field,
     list_field,
     spreadsheet_field,
@@ -182,7 +187,24 @@ def _list_answer_objection_commands(evaluation: Evaluation) -> Iterator[Candidat
                 objection_params,
                 item=str(objection.number),
                 summary_values=labels,
+                documents_to_sign=[("objection-scan", f"{_build_scans_url(evaluation)}/{d}") for d in objection.scans],
             )
+
+
+def _list_scan_removal_commands(evaluation: Evaluation) -> Iterator[CandidateCommand]:
+    for digest in dict.fromkeys(digest for objection in evaluation.objections for digest in objection.scans):
+        yield CandidateCommand(
+            "remove-objection-scan",
+            remove_objection_scan,
+            {"evaluation": evaluation.evaluation, "digest": digest},
+            item=digest,
+            documents_to_sign=[("wrong-scan", f"{_build_scans_url(evaluation)}/{digest}")],
+            shares_dry_run=True,
+        )
+
+
+def _build_scans_url(evaluation: Evaluation) -> str:
+    return f"{API_PREFIX}/evaluations/{evaluation.evaluation}/documents"
 
 
 def _list_evaluation_review_commands(
@@ -190,6 +212,7 @@ def _list_evaluation_review_commands(
 ) -> Iterator[CandidateCommand]:
     """Yield the commands on an evaluation sheet that was sent for review: object, agree, answer objections and approve."""
     yield from _list_answer_objection_commands(evaluation)
+    yield from _list_scan_removal_commands(evaluation)
     if evaluation.stage is not Stage.SENT:
         return
     path_params = {"evaluation": evaluation.evaluation}
@@ -212,10 +235,15 @@ def _list_evaluation_review_commands(
         row.number: f"{row.number}. {getattr(row.title, language)}" for row in edition.get_scored_rows(evaluation.part)
     }
     grounds = {code: getattr(title, language) for code, title in load_objection_rules().grounds.items()}
+    option = DocumentOption(
+        const="files", title=get_display_name_for_code("attachments", "other", language), needed=False
+    )
+    scans = documents_field(_build_scans_url(evaluation), [option], paper=False, digests=True)
     yield CandidateCommand(
         "object-to-sheet",
         file_objection,
         path_params,
         {"confirms_receipt": True},
         choices={"ground": grounds, "row": rows},
+        schema={"scans": amend_field(scans, is_optional=True)},
     )

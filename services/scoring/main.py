@@ -12,6 +12,7 @@ from services.scoring.body import handlers as body_handlers
 from services.scoring.body.projections import STATE_BODIES_PROJECTION
 from services.scoring.evaluation import api as evaluations
 from services.scoring.evaluation import handlers as evaluation_handlers
+from services.scoring.evaluation import scans_api
 from services.scoring.evaluation import sheet_api as sheets
 from services.scoring.evaluation.projections import EVALUATIONS_PROJECTION
 from services.scoring.evaluation.reactions import when_a_sheet_is_mailed_then_record_its_delivery
@@ -56,6 +57,7 @@ def app(node: ServiceNode, public_key: Ed25519PublicKey, secret: bytes) -> FastA
         available_commands_api.router,
         evaluations.router,
         evaluation_handlers.router,
+        scans_api.router,
         organisations.router,
         reporting_handlers.router,
         imports.router,

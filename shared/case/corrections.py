@@ -5,7 +5,7 @@ from datetime import datetime
 
 from shared.case.case import Case
 from shared.case.events import CaseEvent
-from shared.contracts.conversation import DocumentRemoved, DocumentReplaced
+from shared.contracts.conversation import DocumentRemoved, DocumentReplaced, MessagePosted
 from shared.contracts.intake import (
     CorrectionsAsked,
     Document,
@@ -84,6 +84,8 @@ def list_digests_of_removed_files(case: Case) -> set[str]:
             removed.difference_update(*(d.digests for d in event.body.documents))
         elif isinstance(event.body, MaterialsSent):
             removed.difference_update(event.body.digests)
+        elif isinstance(event.body, MessagePosted):
+            removed.difference_update(event.body.scans)
     return removed
 
 

@@ -5,7 +5,7 @@ Intake publishes them whichever service is responsible for the case. They comple
 
 from typing import Literal
 
-from shared.contracts.common import CaseFact, Digest
+from shared.contracts.common import CaseFact, Digest, PublicFact
 from shared.contracts.intake import Document
 from shared.contracts.personal import Personal
 
@@ -16,13 +16,14 @@ class MessagePosted(CaseFact):
     """The applicant or an official wrote a message in the case.
 
     `document` is the code of a document that the office asks the applicant to send again. `with_expert` marks an
-    expert's question, whose sender is `office`, and the applicant's answer to it.
+    expert's question, whose sender is `office`, and the applicant's answer to it. Intake stores the `scans`.
     """
 
     sender: MessageSender
     text: Personal
     document: str | None = None
     with_expert: bool = False
+    scans: tuple[Digest, ...] = ()
 
 
 class DocumentReplaced(CaseFact):
@@ -37,3 +38,10 @@ class DocumentRemoved(CaseFact):
 
     digest: Digest
     reason: Personal
+
+
+class FileUploaded(PublicFact):
+    """Intake has stored a file that a command to another service may attach to a case.
+
+    The event's subject is derived from the file's owner and digest, and names neither.
+    """

@@ -50,6 +50,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         conversation.MessagePosted,
         conversation.DocumentReplaced,
         conversation.DocumentRemoved,
+        conversation.FileUploaded,
         complaints.ComplaintRegistered,
         complaints.ComplaintPassedOn,
         complaints.ComplaintExtended,

@@ -577,6 +577,9 @@ scoring:
   POST /evaluations/{evaluation}/organisations/{bin}: evaluator evaluated-body reporter
   POST /evaluations/{evaluation}/agreement: evaluated-body
   POST /evaluations/{evaluation}/objections: evaluated-body
+  POST /evaluations/{evaluation}/documents: evaluated-body
+  GET /evaluations/{evaluation}/documents/{digest}: sheet-readers no-example
+  POST /evaluations/{evaluation}/documents/{digest}/removal: evaluator evaluated-body
   POST /evaluations/{evaluation}/receipt: evaluated-body
   POST /evaluations/{evaluation}/approval: evaluator
   POST /evaluations/{evaluation}/closing: evaluator

@@ -88,7 +88,7 @@ A digest, a list of digests, or a document's address or format: >
   Application.DocumentsSentToInstitute.scans Application.WrongScanRemoved.digest DocumentRemoved.digest
   Document.media_type ExpertExamination.ConclusionCorrected.corrects ExpertExamination.ConclusionCorrected.digest
   ExpertExamination.ConclusionSubmitted.digest ExpertExamination.ExaminationOpened.materials ExpertiseConcluded.digest
-  ExpertAnswered.reports ExpertFindings.report
+  ExpertAnswered.reports ExpertFindings.report ExpertFindings.materials MessagePosted.scans Conversation.MessageAdded.scans
   ExpertiseCorrected.corrects ExpertiseCorrected.digest GrantContract.ContractDrafted.digest GrantContractTerms.edition
   GrantContractTerms.file GrantContractTerms.protocol_digest IssuedDocument.Issued.digest IssuedDocument.Issued.file
   IssuedDocument.Issued.place MaterialsSent.digests ProtocolApproved.digest ProtocolDrawn.digest ProtocolSigned.digest

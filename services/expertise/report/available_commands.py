@@ -83,7 +83,8 @@ def _list_inquiry_commands(case: Case, caller: Caller, language: Language) -> It
 
 def _list_report_correction_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
     path_params = {"application": case.application}
-    correct = CandidateCommand("correct-report", corrections.correct_report, path_params)
+    shown = {"files_seen": corrections.list_files_of_reports(case)}
+    correct = CandidateCommand("correct-report", corrections.correct_report, path_params, shown)
     filed = _filter_steps_allowed_for_caller(case, caller, REPORT_STEP_KIND, language, case.progress.done)
     yield from _iter_report_commands(correct, case, filed, language)
     if computed := _filter_steps_allowed_for_caller(

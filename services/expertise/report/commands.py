@@ -9,6 +9,7 @@ from typing import Annotated, Literal
 from pydantic import BeforeValidator, Field
 from pydantic_core import PydanticKnownError
 
+from services.expertise.commands import FilesSeen
 from services.expertise.report.domain import ReportVerdict
 from shared.case.entered_answers import AnswersByPath
 from shared.contracts.common import Digest
@@ -146,6 +147,9 @@ class CorrectOfficialReport(SubmitOfficialReport):
     """
 
     reason: NonEmptyInputText
+    files_seen: FilesSeen = Field(
+        None, description="The files of all the case's reports, as the signer saw them. Refused if they have changed"
+    )
 
 
 @published_as("CorrectIncome")

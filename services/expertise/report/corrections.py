@@ -8,6 +8,7 @@ procedure step; see docs/decisions/0014-pin-the-expert-conclusion.md.
 from uuid import UUID
 
 from services.expertise.access import API_PREFIX
+from services.expertise.refusals import MaterialsChanged
 from services.expertise.report.commands import CorrectHouseholdIncome, CorrectOfficialReport
 from services.expertise.report.documents import build_report_document
 from services.expertise.report.domain import OfficialReport, ReportVerdict
@@ -28,6 +29,7 @@ from shared.case.loading import load_case
 from shared.case.people.officials import load_official_name
 from shared.case.refusals import NoSuchStep
 from shared.case.reports import ReportHistory, collect_reports, list_report_attachments
+from shared.case.uploads import require_uploaded_files
 from shared.contracts.answers import pack_answers
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
@@ -52,6 +54,8 @@ async def correct_report(
     if step is None:
         raise NoSuchStep
     await _require_caller_may_correct_report(work, acting, case, step, command)
+    if command.files_seen is not None and set(command.files_seen) != set(list_files_of_reports(case)):
+        raise MaterialsChanged
     return await _store_corrected_report(work, acting, case, step, command, command.outcome, None, issuer)
 
 
@@ -74,6 +78,11 @@ async def correct_income(
     first = (await _require_caller_may_correct_report(work, acting, case, step, command)).versions[0]
     outcome, income = await assess_household_income(work, case, command, first.happened_at)
     return await _store_corrected_report(work, acting, case, step, command, outcome, income, issuer)
+
+
+def list_files_of_reports(case: Case) -> list[str]:
+    reports = collect_reports(case).values()
+    return [file.digest for report in reports for file, _ in list_report_attachments(case, report)]
 
 
 async def _require_caller_may_correct_report(
@@ -116,6 +125,7 @@ async def _store_corrected_report(
     official = await load_official_name(work, acting.account)
     kept_files = [file for file, _ in list_report_attachments(case, history)]
     files = command.merge_attachments(kept_files) if isinstance(command, CorrectOfficialReport) else ()
+    await require_uploaded_files(work, case, (file.digest for file in files if file not in kept_files), "/attachments")
     names = command.members if isinstance(command, CorrectOfficialReport) else ()
     members = tuple(Personal(person=case.person, text=name) for name in names) or history.latest.members
     answers = await accept_report_answers(work, case, step, command)

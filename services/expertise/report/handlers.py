@@ -20,6 +20,7 @@ from shared.case.loading import load_case
 from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.people.officials import load_official_name
 from shared.case.refusals import NoSuchStep
+from shared.case.uploads import require_uploaded_files
 from shared.contracts.answers import pack_answers
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
@@ -158,6 +159,7 @@ async def _store_report(
 ) -> str:
     official, findings = await load_official_name(work, acting.account), command.findings
     files = command.merge_attachments() if isinstance(command, SubmitOfficialReport) else ()
+    await require_uploaded_files(work, case, (file.digest for file in files), "/attachments")
     names = command.members if isinstance(command, SubmitOfficialReport) else ()
     members = tuple(_as_personal_data(case, name) for name in names)
     answers = await accept_report_answers(work, case, step, command)

@@ -59,6 +59,7 @@ thread-no-cabinet:
 thread-document-asked: {kk: "Қайта сұралды", ru: "Запрошен заново", en: "Asked for again"}
 thread-document-replaced: {kk: "Құжат ауыстырылды", ru: "Документ заменён", en: "Document replaced"}
 thread-earlier-file: {kk: "Бұрынғы файл", ru: "Прежний файл", en: "Earlier file"}
+thread-file: {kk: "Қосымша", ru: "Приложение", en: "Attachment"}
 thread-file-removed: {kk: "Қате файл алынды", ru: "Убран ошибочный файл", en: "Wrong file removed"}
 thread-erased: {kk: "Мәтін жойылған.", ru: "Текст удалён.", en: "The text was erased."}
 thread-take-at-counter: {kk: "Сұралған құжатты кеңседе қабылдау", ru: "Принять запрошенный документ в канцелярии", en: "Take the requested document at the counter"}

@@ -5,7 +5,7 @@ from typing import TypeVar
 
 from starlette.responses import Response
 
-from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
+from services.portal.api_client import ApiError, encode_path_segment, none_if_forbidden_or_not_found
 from services.portal.api_types import PathValue, SheetPartDropdownOption
 from services.portal.visit import PortalRequestContext
 
@@ -83,3 +83,9 @@ async def download_evaluation_sheet(visit: PortalRequestContext) -> Response:
     return await visit.proxy_file_download(
         f"{SCORING_API_PATH}/evaluations/{params['evaluation']}/{file_name}.{params['kind']}{query}"
     )
+
+
+async def download_objection_scan(visit: PortalRequestContext) -> Response:
+    params = visit.request.path_params
+    digest = encode_path_segment(params["digest"])
+    return await visit.proxy_file_download(f"{SCORING_API_PATH}/evaluations/{params['evaluation']}/documents/{digest}")

@@ -66,3 +66,14 @@ conclusion-corrected-later:
   ru: "Позже заключение исправлено. Причина:"
   en: "The conclusion was corrected later. Reason:"
 conclusion-earlier: {kk: "Бұрынғы {0}-нұсқа", ru: "Прежняя редакция {0}", en: "Earlier version {0}"}
+expert-files-covered: {kk: "Сіздің тұжырымыңыз дәл осы файлдарға қатысты.", ru: "Ваше заключение относится именно к этим файлам.", en: "Your findings cover exactly these files."}
+expert-file-is-later: {kk: "Сараптама басталған соң түсті", ru: "Поступил после начала экспертизы", en: "Came after the examination began"}
+opinion-lacks-files: {kk: "Кейін түскен файлдарды қамтымайды", ru: "Не охватывает файлы, поступившие позже", en: "It does not cover the files that came later"}
+opinions-after-own:
+  kk: Әріптестеріңіздің пікірлері өз пікіріңізді бергеннен кейін көрінеді.
+  ru: Заключения коллег появятся здесь, когда вы дадите своё.
+  en: Your colleagues' opinions appear here once you have given your own.
+conclusion-copied:
+  kk: Нысан сіздің пікіріңізден толтырылды. Қорытындыны өтініш беруші оқиды, сондықтан мәтінде аты-жөніңіз жоқ екенін тексеріңіз.
+  ru: Форма заполнена из вашего заключения. Общее заключение прочтёт заявитель, поэтому проверьте, что в тексте нет вашего имени.
+  en: The form is filled in from your opinion. The applicant will read the conclusion, so check that its text does not name you.

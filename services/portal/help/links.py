@@ -77,6 +77,8 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/selection/notify": {"executor": "executor#notify", ANY_ROLE: "clerk#forward"},
     "/selection*": {"head": "head#decide", "chancellery": "clerk#forward", "executor": "executor#queue"},
     "/sittings": {ANY_ROLE: "commission#past"},
+    "/sittings/*/exclude-application": {ANY_ROLE: "commission#exclude"},
+    "/sittings/*/reinstate-application": {ANY_ROLE: "commission#exclude"},
     "/sittings/*/ranking*": {ANY_ROLE: "commission#rank"},
     "/sittings/*/points*": {"secretary": "commission#rank", ANY_ROLE: "commission#score"},
     "/sittings/*/*-protocol": {ANY_ROLE: "commission#sign"},

@@ -5,7 +5,9 @@ from uuid import UUID
 
 from pydantic import Field, StringConstraints
 
+from shared.contracts.common import Digest
 from shared.contracts.schema_names import published_as
+from shared.kernel.store.documents import MAX_FILES_PER_DOCUMENT
 from shared.web.commands import NORMALIZE_PASTED_TEXT, Command, NonEmptyInputText, PlausibleDate, Sha256HexDigest
 
 ReasonText = Annotated[
@@ -51,9 +53,18 @@ class FileEvaluationObjection(Command):
     organisation: Annotated[str, Field(pattern="^[0-9]{12}$"), NORMALIZE_PASTED_TEXT] | None = Field(
         None, description="BIN"
     )
+    scans: tuple[Digest, ...] = Field(
+        (), max_length=MAX_FILES_PER_DOCUMENT, description="Digests from `POST /evaluations/{evaluation}/documents`"
+    )
     confirms_receipt: bool = Field(
         False, description="If no delivery is recorded, count the time to object from today instead of the sending"
     )
+
+
+class RemoveObjectionScan(Command):
+    """Request to destroy a file of an objection, for example because it names a person."""
+
+    reason: NonEmptyInputText = Field(description="Do not name people")
 
 
 class AnswerObjection(Command):

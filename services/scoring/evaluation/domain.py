@@ -134,6 +134,10 @@ class Evaluation(Aggregate):
     class ObjectionFiled(Aggregate.Event):
         objection: Objection
 
+    class ObjectionScanRemoved(Aggregate.Event):
+        digest: str
+        reason: str
+
     class ObjectionAnswered(Aggregate.Event):
         number: int
         answer: AnswerToObjection
@@ -297,6 +301,13 @@ class Evaluation(Aggregate):
         if self.is_objection_period_over(objection.at):
             raise ObjectionPeriodEnded(due=self.due)
         self._apply_objection_filed(objection)
+
+    def has_scan(self, digest: str) -> bool:
+        return any(digest in objection.scans for objection in self.objections)
+
+    @event(ObjectionScanRemoved)
+    def remove_scan(self, digest: str, reason: str) -> None:
+        self.objections = [o.without_scan(digest, reason) if digest in o.scans else o for o in self.objections]
 
     def answer_objection(self, number: int, answer: AnswerToObjection) -> None:
         """Record the answer to an objection. It is allowed at any stage before approval, also after a reopening."""
@@ -500,6 +511,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "evaluation.delivered": Evaluation.SheetDelivered,
     "evaluation.agreed": Evaluation.StateBodyAgreedToScores,
     "evaluation.objected": Evaluation.ObjectionFiled,
+    "evaluation.scan-removed": Evaluation.ObjectionScanRemoved,
     "evaluation.objection-answered": Evaluation.ObjectionAnswered,
     "evaluation.approved": Evaluation.EvaluationSheetApproved,
     "evaluation.taken-up-again": Evaluation.EvaluationReopened,

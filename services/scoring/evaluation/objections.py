@@ -63,6 +63,7 @@ class Objection(BaseModel):
     - `against`: the digest of the disputed sheet.
     - `ground`: the code of the reason for objecting, from the list of allowed reasons.
     - `title`: the display name of that reason when the objection was filed.
+    - `scans`: the digests of its files, without those that were removed for the `removal_reasons`.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -77,10 +78,16 @@ class Objection(BaseModel):
     words: str
     at: datetime
     answer: AnswerToObjection | None = None
+    scans: tuple[str, ...] = ()
+    removal_reasons: tuple[str, ...] = ()
 
     @property
     def upheld(self) -> bool:
         return self.answer is not None and self.answer.upheld
+
+    def without_scan(self, digest: str, reason: str) -> "Objection":
+        scans = tuple(scan for scan in self.scans if scan != digest)
+        return self.model_copy(update={"scans": scans, "removal_reasons": (*self.removal_reasons, reason)})
 
     def is_duplicate_of(self, other: "Objection") -> bool:
         """Return True if both objections have the same content and dispute the same evaluation sheet."""

@@ -46,6 +46,8 @@ class EvaluationObjectionResponse(BaseModel):
     words: str
     at: AwareDatetime
     answer: AnswerToObjection | None
+    scans: list[str] = Field(description="The digests of its files")
+    removal_reasons: list[str] = Field(description="Why each of its other files was removed")
 
 
 @published_as("ToSign")

@@ -24,8 +24,25 @@ SELECT_CONTRACT_SCANS_SQL = f"""select signed.stream, scan #>> '{{}}', issued.ow
     jsonb_path_query(signed.data::jsonb, path) scan
   where signed.type = 'contract.signed'"""
 """Selects the scans of contracts that were signed on paper. They have the same owner as the contract's document."""
+SELECT_CONVERSATION_SCANS_SQL = """select sent.stream, file #>> '{}',
+    (first.data::jsonb #>> '{registration,applicant,person}')::uuid
+  from events sent join events first
+      on first.stream = replace(sent.stream, 'conversation:', 'application:') and first.type = 'application.registered',
+    unnest(array['$.scans[*]', '$.documents[*].digest', '$.documents[*].more_digests[*]']::jsonpath[]) path,
+    jsonb_path_query(sent.data::jsonb, path) file
+  where sent.type in ('conversation.message-added', 'conversation.documents-received')
+    and not exists(select from events removed
+      where removed.stream = first.stream and removed.position > sent.position
+        and removed.type = 'application.scan-removed' and removed.data::jsonb ->> 'digest' = file #>> '{}')"""
+SELECT_OBJECTION_SCANS_SQL = """select filed.stream, file #>> '{}', split_part(filed.stream, ':', 2)::uuid
+  from events filed, jsonb_path_query(filed.data::jsonb, '$.objection.scans[*]') file
+  where filed.type = 'evaluation.objected' and not exists(select from events removed
+    where removed.stream = filed.stream and removed.version > filed.version
+      and removed.type = 'evaluation.scan-removed' and removed.data::jsonb ->> 'digest' = file #>> '{}')"""
+"""Selects the files of objections to an evaluation. Their owner is the evaluation, which is never erased."""
 SELECT_MISSING_FILES_SQL = f"""select distinct place, owner
-  from ({SELECT_ISSUED_DOCUMENT_FILES_SQL} union all {SELECT_APPLICATION_SCANS_SQL} union all {SELECT_CONTRACT_SCANS_SQL}) files
+  from ({SELECT_ISSUED_DOCUMENT_FILES_SQL} union all {SELECT_APPLICATION_SCANS_SQL} union all {SELECT_CONTRACT_SCANS_SQL}
+    union all {SELECT_CONVERSATION_SCANS_SQL} union all {SELECT_OBJECTION_SCANS_SQL}) files
   where file is not null and not exists(select from documents where person = owner and digest = file)
   and place > $1 order by place limit $2"""
 
@@ -43,6 +60,6 @@ async def find_documents_with_missing_file(
     problems = [
         ConsistencyProblem("paper", row["place"], "its file is missing")
         for row in rows
-        if owner_keys.has_key(row["owner"])
+        if owner_keys.has_key(row["owner"]) or row["place"].startswith("evaluation:")
     ]
     return problems, rows[-1]["place"] if len(rows) == limit else None

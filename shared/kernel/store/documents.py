@@ -68,6 +68,13 @@ class TooManyFiles(Refused):
     param_names = ("files",)
 
 
+class FileNotUploaded(Refused):
+    """The command names the digest of a file that was not uploaded for this case or evaluation."""
+
+    status = 422
+    field = "/scans"
+
+
 class StoredDocumentMetadata(NamedTuple):
     """The metadata of a stored document. `size` is in bytes."""
 
@@ -135,6 +142,14 @@ async def find_document_metadata_by_digest(
     """Return the metadata of this person's stored documents among `digests`, keyed by digest."""
     rows = await pool.fetch(SELECT_DOCUMENT_INFO_SQL, person, digests) if digests else []
     return {r["digest"]: StoredDocumentMetadata(r["digest"], r["media_type"], r["size"]) for r in rows}
+
+
+async def require_stored_documents(pool: DbPool, owner: UUID, digests: Sequence[str]) -> tuple[str, ...]:
+    """Return the digests without duplicates. Raises FileNotUploaded."""
+    unique = list(dict.fromkeys(digests))
+    if len(await find_document_metadata_by_digest(pool, owner, unique)) < len(unique):
+        raise FileNotUploaded
+    return tuple(unique)
 
 
 async def load_document(pool: DbPool, keys: KeyRing, person: UUID, digest: str) -> DocumentContent:

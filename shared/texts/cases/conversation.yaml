@@ -8,6 +8,7 @@ commands:
       en: The officials who handle your application will read it. The answer appears on the application's page.
     done: {kk: "Хабарламаңыз жіберілді", ru: "Ваше сообщение отправлено", en: "Your message is sent"}
     fields:
+      scans: {title: {kk: "Файлдар тіркеу", ru: "Приложить файлы", en: "Attach files"}}
       text: {title: {kk: "Сұрағыңыз немесе хабарламаңыз", ru: "Ваш вопрос или сообщение", en: "Your question or message"}}
       document: &document {title: {kk: "Қай құжат керек", ru: "Какой документ нужен", en: "Which document is needed"}}
   write-to-applicant:
@@ -19,6 +20,7 @@ commands:
       en: The applicant reads the message in their cabinet. Its text is never sent by e-mail.
     done: {kk: "Хабарлама жіберілді", ru: "Сообщение отправлено", en: "The message is sent"}
     fields:
+      scans: {title: {kk: "Файлдар тіркеу", ru: "Приложить файлы", en: "Attach files"}}
       text: {title: {kk: "Хабарлама", ru: "Сообщение", en: "Message"}}
       document: *document
   ask-applicant:
@@ -30,6 +32,9 @@ commands:
       en: The question appears in the applicant's cabinet, without your name. Do not sign it. If they do not use the cabinet, ask the executor to pass it on. Time limits keep running.
     done: {kk: "Сұрақ хат алмасуға қосылды", ru: "Вопрос добавлен в переписку", en: "The question is added to the messages"}
     fields:
+      scans:
+        title: {kk: "Файлдар тіркеу", ru: "Приложить файлы", en: "Attach files"}
+        hint: {kk: "Файлда және оның сипаттарында аты-жөніңіз болмасын.", ru: "Вашего имени не должно быть ни в файле, ни в его свойствах.", en: "Your name must be neither in the file nor in its properties."}
       text: {title: {kk: "Сұрағыңыз", ru: "Ваш вопрос", en: "Your question"}}
       document: *document
   answer-expert:
@@ -41,6 +46,7 @@ commands:
       en: The experts and the officials who handle your application will read it.
     done: {kk: "Жауабыңыз жіберілді", ru: "Ваш ответ отправлен", en: "Your answer is sent"}
     fields:
+      scans: {title: {kk: "Файлдар тіркеу", ru: "Приложить файлы", en: "Attach files"}}
       text: {title: {kk: "Сарапшыға жауабыңыз", ru: "Ваш ответ эксперту", en: "Your answer to the expert"}}
       document: *document
   request-document:
@@ -53,6 +59,7 @@ commands:
       en: The applicant can attach a new file in their cabinet, or bring the document to the office. Time limits keep running.
     done: {kk: "Құжат қайта сұратылды", ru: "Документ запрошен заново", en: "The document is requested again"}
     fields:
+      scans: {title: {kk: "Файлдар тіркеу", ru: "Приложить файлы", en: "Attach files"}}
       text: {title: {kk: "Құжатта не дұрыс емес", ru: "Что не так с документом", en: "What is wrong with it"}}
       document: *document
   replace-documents:

@@ -1,4 +1,7 @@
 problems:
+  file-not-uploaded:
+    title: {kk: "Мұндай файл жүктелмеген", ru: "Такой файл не загружен", en: "No such file has been uploaded"}
+    fix: {kk: "Файлды қайта тіркеңіз.", ru: "Приложите файл ещё раз.", en: "Attach the file again."}
   not-complete-yet:
     title:
       kk: Құжат әлі толық емес

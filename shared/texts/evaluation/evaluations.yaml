@@ -171,6 +171,20 @@ commands:
         title: {kk: "Ұйымның БСН-і", ru: "БИН организации", en: "BIN of the organisation"}
         hint: {kk: "Қарсылық бір ұйым туралы болса", ru: "Если возражение об одной организации", en: "If it is about one organisation"}
         format: digits
+      scans:
+        title: {kk: "Растайтын файлдар", ru: "Подтверждающие файлы", en: "Supporting files"}
+        hint: {kk: "Олардағы дербес деректерді жасырыңыз", ru: "Закройте в них персональные данные", en: "Cover any personal data in them"}
+  remove-objection-scan:
+    title: {kk: "Файлды жою", ru: "Удалить файл", en: "Remove the file"}
+    effect:
+      kk: Файл біржола жойылады. Қарсылықтың өзі қалады.
+      ru: Файл будет удалён безвозвратно. Само возражение останется.
+      en: The file is destroyed for good. The objection itself stays.
+    done: {kk: "Файл жойылды", ru: "Файл удалён", en: "The file is removed"}
+    fields:
+      reason:
+        title: {kk: "Себебі", ru: "Причина", en: "Reason"}
+        hint: {kk: "Адамдардың аты-жөнін жазбаңыз", ru: "Не называйте людей", en: "Do not name any person"}
   answer-objection:
     title: {kk: "Жауап беру", ru: "Ответить", en: "Answer"}
     effect:

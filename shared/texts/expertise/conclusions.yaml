@@ -126,6 +126,9 @@ problems:
   would-replace-themselves:
     title: {kk: "Бұл сарапшы алмастыра алмайды", ru: "Этот эксперт не может быть заменой", en: "This expert can't be the replacement"}
     fix: {kk: "Қатыспайтын және мүдделер қақтығысын мәлімдемеген сарапшыны көрсетіңіз.", ru: "Назовите того, кто не участвует и не заявлял конфликта интересов.", en: "Choose an expert who is not already assigned and has declared no conflict."}
+  materials-changed:
+    title: {kk: "Нысан ашылғаннан бері істің файлдары өзгерді", ru: "Пока форма была открыта, файлы дела изменились", en: "The case's files have changed since the form was opened"}
+    fix: {kk: "Жаңа тізімді қарап шығып, нысанды қайта жіберіңіз.", ru: "Просмотрите новый список и отправьте форму ещё раз.", en: "Look through the new list, and send the form again."}
   opinions-changed:
     title: {kk: "Сарапшылардың пікірлері өзгерді", ru: "Заключения экспертов изменились", en: "The experts' opinions have changed"}
     fix: {kk: "Пікірлерді қайта оқып, қорытындыны қайта ұсыныңыз.", ru: "Прочтите их ещё раз и снова представьте заключение.", en: "Read them again, and then file the conclusion."}

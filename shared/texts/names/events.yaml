@@ -18,6 +18,7 @@ ResultCopyOrdered: {kk: Нәтиже электрондық поштамен ж�
 ResultFileCopied: {kk: Нәтиженің файлы хатқа көшірілді, ru: Файл результата скопирован для письма, en: A file of the result was copied for the e-mail}
 MessagePosted: {kk: Хабарлама жазылды, ru: Написано сообщение, en: A message was written}
 DocumentReplaced: {kk: Құжат ауыстырылды, ru: Документ заменён, en: A document was replaced}
+FileUploaded: {kk: Файл жүктелді, ru: Загружен файл, en: A file was uploaded}
 DocumentRemoved: {kk: Қате тіркелген файл алынып тасталды, ru: Убран ошибочно приложенный файл, en: A wrongly attached file was removed}
 ComplaintRegistered: {kk: Шағым тіркелді, ru: Зарегистрирована жалоба, en: A complaint was registered}
 ComplaintPassedOn: {kk: Шағым жоғары тұрған органға жіберілді, ru: Жалоба направлена в вышестоящий орган, en: The complaint was passed to the higher body}

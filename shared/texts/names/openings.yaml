@@ -11,6 +11,7 @@ agencies/people: {kk: аты-жөні мен ЖСН (БСН), ru: имя и ИИ
 agencies/lookups: {kk: көмек алатыны туралы мәлімет, ru: "сведения о том, назначена ли помощь", en: whether any help was granted}
 agencies/application: {kk: берілген өтініш, ru: поданное заявление, en: the filed application}
 agencies/benefits: {kk: аты-жөні және тағайындалған көмек, ru: имя и назначенная помощь, en: the name and what was granted}
+merits: {kk: "сараптама тұжырымы, бас тарту негіздері және сома", ru: "вывод экспертизы, основания для отказа и сумма", en: "the experts' verdict, the grounds of refusal and the sum"}
 messages: {kk: хат алмасу, ru: переписка, en: the messages}
 notes: {kk: қызметтік жазбалар, ru: служебные заметки, en: the officials' notes}
 complaints: {kk: шағымдар, ru: жалобы, en: the complaints}

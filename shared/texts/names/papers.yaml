@@ -29,6 +29,7 @@ wrong-scan: {kk: алынатын файлды қарау, ru: посмотре�
 protocol-part: {kk: хаттаманың осы іс туралы бөлігі, ru: часть протокола об этом деле, en: part of the protocol about this case}
 correspondence: {kk: хат алмасу мен қарсылықтар, ru: переписка и возражения, en: messages and objections}
 contract-scan: {kk: қол қойылған шарттың сканы, ru: скан подписанного договора, en: scan of the signed contract}
+objection-scan: {kk: қарсылыққа қоса берілген файл, ru: файл к возражению, en: file attached to the objection}
 hearing-scan: {kk: тыңдауға ұсынылған файл, ru: "файл, представленный на заслушивание", en: file handed in for the hearing}
 complaint-scan: {kk: "шағымға қоса берілген файл,", ru: файл к жалобе, en: file attached to complaint}
 complaint-decision-scan: {kk: "шағым бойынша шешімнің сканы,", ru: скан решения по жалобе, en: scan of the decision on complaint}

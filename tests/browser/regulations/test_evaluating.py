@@ -4,6 +4,7 @@ from playwright.async_api import expect
 
 from reglament.demo.evaluation import SCORING_API_PATH, load_sample_evaluations
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
+from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.plain_page import PlainPage
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
@@ -38,10 +39,14 @@ async def test_evaluation_runs_from_a_new_body_to_the_comparison(
     await create_user(installation, "evaluated-body", body=body)
     body_page = await visitors.open_plain("evaluated-body", "/")
     await body_page.follow("[data-label=Institutions] a")
-    await run_command(body_page, "Object", "A fact is wrong", words="The act was withdrawn.")
+    scan = {"scans.files.scan": ("act.pdf", make_sample_scan_pdf("act"))}
+    await run_command(body_page, "Object", "A fact is wrong", words="The act was withdrawn.", **scan)
     await page.goto("/")
     await page.follow("#board a", "An objection to answer")
+    assert await page.download("a", "Attachment") == make_sample_scan_pdf("act")
     await run_command(page, "Answer", "Reject the objection", words="It stands.")
+    await run_command(page, "Remove the file", reason="It names a nurse.")
+    assert "It names a nurse." in page.read()
 
     await installation.set_clock("2024-02-20 10:00")  # Ten working days from 5 February end on the 19th.
     await approve_while_one_sheet_changes(page, await visitors.open_plain("evaluator", page.response.url.path))

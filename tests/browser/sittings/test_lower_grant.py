@@ -36,6 +36,9 @@ async def test_entrepreneur_receives_three_of_five_million_and_the_next_request_
         page = await visitors.open_plain("secretary", f"/cases/{case.application}", "ru")
         await page.follow("[data-command=propose-sum]")
         await page.submit({"sum": "3 000 000"})
+        await page.goto(f"/sittings/{case.sitting}")
+        await page.press(page.find("#results .bar button"), {f"vote.{case.application}": "for"}, status=422)
+        assert "Сумма меньше запрошенной" in page.read("#errors")
         await play_between(case, "decide", "sign-contract")
         await assert_three_million_are_stated(installation, visitors, case)
 

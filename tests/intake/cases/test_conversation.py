@@ -1,5 +1,6 @@
 """Tests of a case's conversation, and of removing a wrong scan and annulling a wrong IIN, over intake's API."""
 
+from functools import partial
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -12,6 +13,7 @@ from shared.contracts.personal import Personal
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
 from shared.kernel.checks.signed_documents import find_documents_with_missing_file
+from shared.kernel.store.documents import delete_document
 from tests.intake.intake_client import IIN, MONDAY, OTHER_IIN, IntakeClient, applicant_body, package_body
 from tests.support.waiting import eventually
 
@@ -171,3 +173,24 @@ async def test_annulled_case_leaves_the_wrong_account_and_fills_the_next_registr
     assert "default" not in fields["applicant"]["properties"]["number"]
     await counter.register_application(applicant=applicant_body(number=OTHER_IIN, name="Самат Оспанов"))
     await counter.register_application(same_person=False)  # the holder is no longer known under the other's name
+
+
+async def test_file_of_a_message_is_verified_until_it_is_removed(counter: IntakeClient) -> None:
+    case = await CaseWithScan.register(counter)
+    assert (await case.post("/withdrawal", {}, Role.APPLICANT)).is_success
+    await wait_for_reactions(counter)
+    case.digest = (await counter.upload(NEW_CARD)).json()["id"]
+    assert (await case.post("/messages", {"text": "A receipt", "scans": [case.digest]}, Role.APPLICANT)).is_success
+    assert (await case.get(f"/documents/{case.digest}")).content == NEW_CARD
+    assert case.digest in (await counter.get(f"{case.url}/papers", Role.EXECUTOR, scope="file")).text
+
+    verify = partial(find_documents_with_missing_file, counter.node.store, counter.node.vault, "", 10)
+    await delete_document(counter.node.store.pool, case.account, case.digest)
+    assert f"conversation:{case.id}" in str(await verify())
+    await counter.upload(NEW_CARD)
+    assert (await case.post(f"/documents/{case.digest}/removal", REASON)).is_success
+    await wait_for_reactions(counter)
+    assert not await case.is_file_stored()
+    assert await verify() == ([], None)
+    [message] = (await case.get("/messages")).json()["items"]
+    assert (message["scans"], message["removed_scans"]) == ([], 1)

@@ -84,7 +84,11 @@ async def test_corrected_report_keeps_its_files_and_adds_new_ones(installation: 
     await installation.send_refused(site, f"{EXPERTISE}{path}/reports", report | {"attachments": too_many}, **refused)
     await installation.send_ok(site, f"{EXPERTISE}{path}/reports", report | {"attachments": [first, first]})
     correction = report | {"reason": "Акт подписан позже", "attachments": [{"code": "act", "digest": second}]}
-    await installation.send_ok(site, f"{EXPERTISE}{path}/reports/corrections", correction)
+    corrections = f"{EXPERTISE}{path}/reports/corrections"
+    await installation.send_refused(
+        site, corrections, correction | {"files_seen": []}, code="materials-changed", status=409
+    )
+    await installation.send_ok(site, corrections, correction | {"files_seen": [first]})
     await installation.wait_until_consistent(application)
     [filed] = (await site.get(INTAKE + path))["reports"]
     assert [(file["title"], file["digest"]) for file in filed["attachments"]] == [

@@ -6,6 +6,7 @@ import asyncio
 import json
 import re
 from datetime import datetime, timedelta
+from functools import partial
 from io import BytesIO
 from unittest.mock import AsyncMock
 from uuid import UUID
@@ -632,3 +633,73 @@ async def test_online_application_is_sent_without_a_field_for_scans(installation
     await case.play_until("check")
     offers = await (await stage.get_client("executor")).get(f"{INTAKE}/applications/{case.application}/commands")
     assert [list(offer["form"]["properties"]) for offer in offers if offer["name"] == "send-materials"] == [["at"]]
+
+
+class TestFilesDuringAnExamination:
+    async def upload(self, sender: Client, case: StepwiseDriver, text: str) -> str:
+        files = {"file": ("a.pdf", make_sample_scan_pdf(text))}
+        return str((await sender.command(f"{INTAKE}/applications/{case.application}/documents", files=files))["id"])
+
+    async def test_sole_experts_signature_covers_the_files_that_the_form_showed(
+        self, installation: Installation
+    ) -> None:
+        case = await play_until_materials_sent(installation)
+        lead, expert = case.stage.accounts[LEAD], await case.stage.get_client(LEAD)
+        await case.send_command("institute-head", expertise_path(case, "experts"), {"experts": [lead], "lead": lead})
+        await give_opinion(installation, case, LEAD, report=[await self.upload(expert, case, "report")])
+        await installation.wait_until_consistent(case.application)
+        first = (await get_expertise(case))["materials"]
+        page = await open_page(installation, expert, f"/cases/{case.application}/conclude")
+
+        applicant, own = await case.get_applicant_client(), f"{INTAKE}/applications/{case.application}"
+        code = case.procedure.documents[1].code
+        await case.send_command("executor", f"{own}/messages", {"text": "Again, please.", "document": code})
+        new = await self.upload(applicant, case, "a new plan")
+        await applicant.command(f"{own}/replacements", {"documents": [{"code": code, "digest": new}]})
+        await installation.wait_until_consistent(case.application)
+
+        await page.submit(status=409)
+        assert "files have changed" in page.read("#errors")
+        assert "(earlier version)" in page.read("#documents")
+        shown = {frame.attrib["src"][-64:] for frame in page.select("#documents iframe")}
+        await page.submit()
+        signed = json.loads((await get_expertise(case))["conclusions"][0]["text"])
+        assert set(signed["materials"]) == shown == {*first, new}
+        assert signed["opinions"][lead]["materials"] == first
+        assert signed["conclusion"] == POSITIVE_FINDINGS | build_max_points(case)
+
+    async def test_file_that_was_never_uploaded_is_refused(
+        self, installation: Installation, examined: StepwiseDriver
+    ) -> None:
+        expert, report = await examined.stage.get_client(LEAD), {"report": ["f" * 64]}
+        opinion = POSITIVE_FINDINGS | build_max_points(examined) | report
+        refuse = partial(installation.send_refused, expert, code="file-not-uploaded", status=422)
+        await asyncio.gather(
+            refuse(expertise_path(examined, "opinions"), opinion),
+            refuse(expertise_path(examined, "draft"), {"of": "opinion", **report}, method="PUT"),
+            refuse(f"{INTAKE}/applications/{examined.application}/messages", {"text": "See it.", "scans": ["f" * 64]}),
+        )
+
+    async def test_experts_read_only_the_files_of_their_own_thread(self, installation: Installation) -> None:
+        case = await play_until_experts_assigned(installation)
+        await installation.wait_until_consistent(case.application)
+        expert, applicant = await case.stage.get_client(LEAD), await case.get_applicant_client()
+        for sender, command in (
+            (expert, "ask-applicant"),
+            (applicant, "answer-expert"),
+            (applicant, "write-to-office"),
+        ):
+            page = await open_page(installation, sender, f"/cases/{case.application}")
+            message = {"text": "See the file.", "scans.files.scan": ("a.pdf", make_sample_scan_pdf(command))}
+            await page.press(page.find(f"form[action*={command}] button"), message)
+        files = [link.attrib["href"] for link in page.select(".thread a")]
+        for reader, statuses in ((applicant, [200, 200, 200]), (expert, [200, 200, 404])):
+            assert [(await open_path(installation, reader, file)).status_code for file in files] == statuses
+        await installation.wait_until_consistent(case.application)
+        examined = (await get_expertise(case))["files"]
+        assert [file[-64:] in examined for file in files] == [True, True, False]
+
+        await give_opinion(installation, case, COLLEAGUE)
+        page = await open_page(installation, expert, f"/cases/{case.application}")
+        assert "once you have given your own" in page.read()
+        assert POSITIVE_FINDINGS["words"] not in page.read()

@@ -6,12 +6,14 @@ from typing import Any
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.queries_api import collect_case_scan_digests
+from services.intake.cases.conversation.access import list_readable_message_files
 from shared.case.case import Case
 from shared.case.corrections import list_digests_of_removed_files
 from shared.case.deadlines.timeline import list_filed_application_documents
 from shared.case.disputes.complaints import list_complaints
 from shared.case.disputes.hearing import list_hearing_file_digests
 from shared.case.events import get_event_time_sort_key
+from shared.case.file_titles import name_message_files
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.case.people.representation import can_act_for_applicant
 from shared.case.reports import collect_reports, get_attachment_title, list_report_attachments
@@ -48,7 +50,10 @@ def add_correspondence_and_scan_links(
     )
     if may_read and any(isinstance(event.body, CORRESPONDENCE_EVENT_TYPES) for event in case.events.values()):
         links.append(build_document_list_item("correspondence", f"{url}/correspondence/paper", language))
-    unlisted = collect_case_scan_digests(case) - list_digests_of_removed_files(case)
+    unlisted = {
+        *collect_case_scan_digests(case),
+        *list_readable_message_files(case, caller, now),
+    } - list_digests_of_removed_files(case)
     for title, digests in (
         *_iter_case_scans_with_titles(case, language),
         (_get_title_of_document_kind("other-scan", language), sorted(unlisted)),
@@ -88,7 +93,7 @@ def _describe_correspondence_entry(body: MessagePosted | ApplicantObjected | Hea
     match body:
         case MessagePosted():
             kind = "expert" if body.with_expert and body.sender == "office" else body.sender
-            return {"kind": kind, "text": body.text.text, "files": 0}
+            return {"kind": kind, "text": body.text.text, "files": len(body.scans)}
         case ApplicantObjected():
             return {"kind": "objection", "text": body.text and body.text.text, "files": len(body.scans)}
         case HearingWaived():
@@ -102,6 +107,7 @@ def _iter_case_scans_with_titles(case: Case, language: Language) -> Iterator[tup
         for file, code in list_report_attachments(case, report):
             yield get_attachment_title(code)[language], (file.digest,)
     yield _get_title_of_document_kind("hearing-scan", language), list_hearing_file_digests(case)
+    yield from ((title, [digest]) for digest, title in name_message_files(case, language).items())
     for complaint in list_complaints(case):
         yield (
             f"{_get_title_of_document_kind('complaint-scan', language)} {complaint.number}",

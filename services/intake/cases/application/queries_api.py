@@ -18,6 +18,7 @@ from services.intake.cases.application.receipt import (
 )
 from services.intake.cases.application.refusals import ScanRemoved
 from services.intake.cases.application.schemas import ApplicationResponse, build_application_response
+from services.intake.cases.conversation.access import list_readable_message_files
 from services.intake.identity.account import accounts
 from services.intake.identity.account.counter import get_account_holder_name_in_case
 from services.intake.identity.account.login import get_installation_secret
@@ -110,9 +111,9 @@ async def download_scan(request: Request, application: UUID, digest: str, caller
     case = await load_case_with_access_check(request, application, caller)
     if digest in list_digests_of_removed_files(case):
         raise ScanRemoved
-    if digest not in collect_case_scan_digests(case) and not await can_read_expert_report(
-        await get_service_node(request).begin_unit_of_work(), case, caller, digest
-    ):
+    work = await get_service_node(request).begin_unit_of_work()
+    readable = {*collect_case_scan_digests(case), *list_readable_message_files(case, caller, work.now)}
+    if digest not in readable and not await can_read_expert_report(work, case, caller, digest):
         raise NotFound
     return await build_scan_download_response(request, case.person, digest)
 
@@ -140,7 +141,7 @@ async def build_scan_download_response(request: Request, person: UUID, digest: s
 
 
 def collect_case_scan_digests(case: Case) -> set[str]:
-    """Return the digests of all scans in a case.
+    """Return the digests of the scans that every reader of the case's file may open.
 
     These are the scans filed with the application or later, the scans sent to the national institute for expert
     review, and the files attached to reports, complaints and hearing replies.

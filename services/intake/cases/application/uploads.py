@@ -15,6 +15,8 @@ from services.intake.identity.account.refusals import UnknownAccount
 from shared.case.loading import load_case
 from shared.case.people.read_access import require_read_access
 from shared.case.people.representation import can_act_for_applicant
+from shared.case.uploads import build_upload_subject
+from shared.contracts.conversation import FileUploaded
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.kernel.store import documents
@@ -45,6 +47,8 @@ async def store_scan_by_iin_or_bin(
         raise UnknownAccount
     account = await accounts.get_or_open_account(work, secret, number)
     digest = await store_scan(work, account.account, content)
+    if account.applications:
+        await _announce_upload(work, account.account, digest)
     work.save_aggregate(account)
     return digest
 
@@ -55,7 +59,16 @@ async def store_scan_for_application(work: UnitOfWork, acting: ActorContext, app
     await require_read_access(work.store, case, acting.caller, work.now)
     if can_act_for_applicant(case, acting.caller, work.now):  # an official who applies uploads as the applicant
         work.actor = EventActor(acting.account, Role.APPLICANT, via=acting.caller.via)
-    return await store_scan(work, case.person, content)
+    case.require_not_erased()
+    digest = await store_scan(work, case.person, content)
+    await _announce_upload(work, case.person, digest)
+    return digest
+
+
+async def _announce_upload(work: UnitOfWork, person: UUID, digest: str) -> None:
+    subject = build_upload_subject(person, digest)
+    if not await work.load_events(subject):
+        work.record_integration_event(subject, FileUploaded(happened_at=work.now))
 
 
 async def store_scan(work: UnitOfWork, person: UUID, content: bytes) -> str:

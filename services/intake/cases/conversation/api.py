@@ -7,6 +7,7 @@ from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.queries_api import load_case_without_access_check
+from services.intake.cases.conversation.access import can_read_messages_with_expert
 from services.intake.cases.conversation.domain import Conversation
 from services.intake.cases.conversation.schemas import (
     CaseNoteResponse,
@@ -58,7 +59,7 @@ async def list_case_messages(
     scope = CaseAccessScope.from_case(case)
     reads_all = can_read_case_part(caller, CasePart.CONVERSATION, scope)
     knows_experts = can_read_case_part(caller, CasePart.EXAMINATION, scope)
-    if not (knows_experts and can_read_case_part(caller, CasePart.FILE, scope)):
+    if not can_read_messages_with_expert(caller, scope):
         require_may_read_case_part(caller, CasePart.CONVERSATION, scope)
     entries = [event for event in case.events.values() if isinstance(event.body, CONVERSATION_EVENT_TYPES)]
     if entries := [event for event in entries if reads_all or _is_with_expert(event)]:

@@ -1,7 +1,6 @@
 """The commands that a user may be offered in a case's conversation."""
 
-from collections.abc import Iterator
-from dataclasses import replace
+from collections.abc import Iterator, Mapping
 from datetime import datetime
 
 from services.intake.cases.application.available_commands import list_document_options
@@ -14,7 +13,9 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
-from shared.web.available_commands.fields import build_upload_url, documents_field, text_field
+from shared.texts.texts import get_display_name_for_code
+from shared.web.available_commands.fields import build_upload_url, documents_field, text_field, upload_field
+from shared.web.available_commands.form import JsonSchemaDict
 from shared.web.available_commands.offer import CandidateCommand
 
 
@@ -22,16 +23,18 @@ def list_conversation_commands(
     case: Case, caller: Caller, now: datetime, language: Language
 ) -> Iterator[CandidateCommand]:
     path_params, is_applicant = {"application": case.application}, can_act_for_applicant(case, caller, now)
+    title = get_display_name_for_code("attachments", "other", language)
+    files = {"scans": upload_field(case, "files", title, is_needed=False, is_optional=True)}
     if is_applicant:
-        yield _address(CandidateCommand("write-to-office", handlers.post_message, path_params), with_expert=False)
+        yield _offer_message("write-to-office", case, files, with_expert=False)
         if find_last_message_with_expert(case):
-            yield _address(CandidateCommand("answer-expert", handlers.post_message, path_params), with_expert=True)
+            yield _offer_message("answer-expert", case, files, with_expert=True)
     else:
         if caller.has_role(Role.INSTITUTE_EXPERT):
-            yield _address(CandidateCommand("ask-applicant", handlers.post_message, path_params), with_expert=True)
+            yield _offer_message("ask-applicant", case, files, with_expert=True)
         names = get_display_names(case.edition).documents
         titles = {code: getattr(names[code].title, language) for code in list_resubmittable_document_codes(case)}
-        yield _address(CandidateCommand("write-to-applicant", handlers.post_message, path_params), with_expert=False)
+        yield _offer_message("write-to-applicant", case, files, with_expert=False)
         if titles:
             to_office = {"with_expert": False}
             yield CandidateCommand(
@@ -41,7 +44,7 @@ def list_conversation_commands(
                 to_office,
                 {"document": titles},
                 example=to_office,
-                schema={"document": text_field()},
+                schema={"document": text_field(), **files},
             )
         yield CandidateCommand("add-note", handlers.add_note, path_params)
     if requested := list_documents_awaited_from_applicant(case):
@@ -57,7 +60,16 @@ def list_conversation_commands(
         )
 
 
-def _address(message: CandidateCommand, *, with_expert: bool) -> CandidateCommand:
+def _offer_message(
+    name: str, case: Case, schema: Mapping[str, JsonSchemaDict], *, with_expert: bool
+) -> CandidateCommand:
     """`example` repeats the preset, because a dry run sends only the required fields."""
     addressee = {"with_expert": with_expert}
-    return replace(message, preset_fields={"document": None, **addressee}, example=addressee)
+    return CandidateCommand(
+        name,
+        handlers.post_message,
+        {"application": case.application},
+        preset_fields={"document": None, **addressee},
+        example=addressee,
+        schema=schema,
+    )

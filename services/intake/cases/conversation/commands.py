@@ -4,8 +4,9 @@ from typing import Annotated
 
 from pydantic import BeforeValidator, Field
 
-from services.intake.cases.application.commands import ProcedureDefinedCode, SubmittedDocumentInput
+from services.intake.cases.application.commands import ProcedureDefinedCode, ScanDigest, SubmittedDocumentInput
 from shared.identity.contact import trim_invisible_characters_at_ends
+from shared.kernel.store.documents import MAX_FILES_PER_DOCUMENT
 from shared.web.commands import STORABLE_TEXT_PATTERN, Command
 
 MAX_MESSAGE_CHARACTERS = 4000
@@ -25,6 +26,11 @@ class PostMessage(Command):
     """Send a message in a case, from the applicant to the office or from the office to the applicant."""
 
     text: MessageInputText
+    scans: tuple[ScanDigest, ...] = Field(
+        (),
+        max_length=MAX_FILES_PER_DOCUMENT,
+        description="Digests from `POST /applications/{application}/documents`. The files replace no document",
+    )
     document: ProcedureDefinedCode | None = Field(
         None, description="Only for officials: the code of a document that the applicant should send again"
     )

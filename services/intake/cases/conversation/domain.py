@@ -49,6 +49,7 @@ class Conversation(Aggregate):
         document: str | None
         at: datetime
         with_expert: bool = False
+        scans: tuple[str, ...] = ()
 
     class RequestedDocumentsReceived(Aggregate.Event):
         documents: tuple[StoredFiledDocument, ...]
@@ -74,14 +75,21 @@ class Conversation(Aggregate):
         self.unanswered_count = 0
 
     def post_message(
-        self, sender: MessageSender, text: Personal, document: str | None, at: datetime, *, with_expert: bool = False
+        self,
+        sender: MessageSender,
+        text: Personal,
+        document: str | None,
+        at: datetime,
+        *,
+        with_expert: bool = False,
+        scans: tuple[str, ...] = (),
     ) -> None:
         """Add a message. Raise OnlyOfficeRequestsDocuments or TooManyUnansweredMessages."""
         if document and (sender == "applicant" or with_expert):
             raise OnlyOfficeRequestsDocuments
         if sender == "applicant" and self.unanswered_count >= MAX_UNANSWERED_MESSAGES:
             raise TooManyUnansweredMessages(messages=MAX_UNANSWERED_MESSAGES)
-        self._apply_message_added(sender, text, document, at, with_expert)
+        self._apply_message_added(sender, text, document, at, with_expert, scans)
 
     @staticmethod
     def require_documents_requested(codes: Collection[str], requested: Collection[str]) -> None:
@@ -101,7 +109,13 @@ class Conversation(Aggregate):
 
     @event(MessageAdded)
     def _apply_message_added(
-        self, sender: MessageSender, text: Personal, document: str | None, at: datetime, with_expert: bool
+        self,
+        sender: MessageSender,
+        text: Personal,
+        document: str | None,
+        at: datetime,
+        with_expert: bool,
+        scans: tuple[str, ...],
     ) -> None:
         self.unanswered_count = self.unanswered_count + 1 if sender == "applicant" else 0
 

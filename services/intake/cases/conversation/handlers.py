@@ -23,6 +23,7 @@ from shared.case.loading import load_case
 from shared.contracts.personal import Personal
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.documents import require_stored_documents
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 from shared.web.etag import require_expected_version
@@ -46,7 +47,8 @@ async def post_message(work: UnitOfWork, acting: ActorContext, application: UUID
     case.require_not_erased()
     require_no_annulment_request(case)
     text = Personal(person=case.person, text=command.text)
-    conversation.post_message(sender, text, command.document, work.now, with_expert=with_expert)
+    scans = await require_stored_documents(work.store.pool, case.person, command.scans)
+    conversation.post_message(sender, text, command.document, work.now, with_expert=with_expert, scans=scans)
     if command.document and command.document not in (codes := list_resubmittable_document_codes(case)):
         raise UnknownDocuments(known=submission.get_document_titles(codes, case.edition)).attach_to_field("/document")
     work.save_aggregate(conversation)

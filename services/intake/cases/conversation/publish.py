@@ -24,6 +24,7 @@ def conversation_event_to_integration_events(
                     text=event.text,
                     document=event.document,
                     with_expert=event.with_expert,
+                    scans=event.scans,
                 ),
             )
         case Conversation.RequestedDocumentsReceived():

@@ -41,6 +41,8 @@ class CaseMessageResponse(ConversationEntry):
     text: PersonalText
     document: str | None = Field(description="The code of a document that the office asks for")
     document_title: str | None
+    scans: list[str] = Field(description="The digests of the attached files that can still be downloaded")
+    removed_scans: int = Field(description="How many of its files were removed or erased")
     with_expert: bool = Field(description="An expert's question, or the applicant's answer to one")
 
 
@@ -116,8 +118,11 @@ class ConversationPresenter:
 
     def _build_message_response(self, event: CaseEvent, body: MessagePosted) -> CaseMessageResponse:
         title = body.document and self._get_document_title(body.document)
+        scans = [] if self._case.is_erased else [digest for digest in body.scans if digest not in self._removed_digests]
         content = {
             "text": body.text.text,
+            "scans": scans,
+            "removed_scans": len(body.scans) - len(scans),
             "document": body.document,
             "document_title": title,
             "with_expert": body.with_expert,

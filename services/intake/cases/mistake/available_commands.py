@@ -1,6 +1,6 @@
 """Lists the commands that fix data-entry errors: remove a scan, annul a registration, and register the case again."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
@@ -18,11 +18,10 @@ from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.corrections import (
     get_current_application_documents,
-    iter_document_versions,
     list_digests_of_removed_files,
 )
-from shared.case.deadlines.timeline import list_filed_application_documents
 from shared.case.disputes.hearing import list_hearing_file_digests
+from shared.case.file_titles import name_document_files, name_message_files
 from shared.case.money.payment_details import get_payment_details
 from shared.case.people.address import get_applicant_address
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
@@ -31,7 +30,6 @@ from shared.case.reports import collect_reports, get_attachment_title, list_repo
 from shared.case.takeover import has_taken_over_grant
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
 from shared.web.available_commands.fields import amend_field, build_upload_url
@@ -77,21 +75,10 @@ def _iter_scan_removal_commands(case: Case, language: Language) -> Iterator[Cand
 
 def _describe_removable_files(case: Case, language: Language) -> dict[str, str]:
     """Map the digest of each removable file of the case to its title. Current files come before replaced files."""
-    titles, words = dict[str, str](), load_display_names("scan-files")
-    names = {code: getattr(word.title, language) for code, word in get_display_names(case.edition).documents.items()}
-
-    def add_files(code: str, digests: Iterable[str | None], wording: str) -> None:
-        files = list(filter(None, digests))
-        if case.registered.channel != PORTAL_CHANNEL or code != APPLICATION_FORM_DOCUMENT_CODE:
-            for number, digest in enumerate(files, 1):
-                text = words[f"{wording}-file" if len(files) > 1 else wording]
-                titles.setdefault(digest, text.render(language, {"document": names[code], "number": str(number)}))
-
-    for filed in list_filed_application_documents(case):
-        add_files(filed["code"], (filed["digest"], *filed["more_digests"]), "current")
-    for _, before, after in iter_document_versions(case):
-        for code in (code for code in before if before[code] is not after[code]):
-            add_files(code, before[code].digests, "earlier")
+    signed_online = [APPLICATION_FORM_DOCUMENT_CODE] if case.registered.channel == PORTAL_CHANNEL else []
+    titles = name_document_files(case, language, without=signed_online)
+    for digest, title in name_message_files(case, language).items():
+        titles.setdefault(digest, title)
     for report in collect_reports(case).values():
         for file, title_code in list_report_attachments(case, report):
             titles.setdefault(file.digest, get_attachment_title(title_code)[language])

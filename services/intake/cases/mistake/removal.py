@@ -12,6 +12,8 @@ from services.intake.cases.mistake.access import ROLES_THAT_UNDO_DATA_ENTRY_ERRO
 from services.intake.cases.mistake.commands import RemoveWrongScan
 from services.intake.cases.mistake.refusals import SignedFormNotRemovable
 from services.intake.identity.account import accounts
+from shared.case.case import Case
+from shared.case.conversation import list_case_messages
 from shared.case.corrections import list_digests_of_removed_files
 from shared.case.loading import load_case
 from shared.contracts.conversation import DocumentRemoved
@@ -44,7 +46,7 @@ async def remove_wrong_scan(
     case.require_not_erased()
     if digest in list_digests_of_removed_files(case):
         raise ScanRemoved
-    if digest not in collect_case_scan_digests(case):
+    if digest not in _collect_attached_files(case):
         raise NotFound
     application = await work.load_aggregate(Application, Application.create_id(case.application))
     if application.signed and application.signed.file == digest:
@@ -61,5 +63,9 @@ async def when_scan_is_removed_then_delete_unused_file(work: UnitOfWork, row: Ev
         return
     account = await accounts.load_account_by_current_or_former_id(work, case.person)
     cases = [case, *[await load_case(work, application) for application in account.applications]]
-    if not any(digest in collect_case_scan_digests(c) - list_digests_of_removed_files(c) for c in cases):
+    if not any(digest in _collect_attached_files(c) - list_digests_of_removed_files(c) for c in cases):
         await documents.delete_document(work.store.pool, case.person, digest)
+
+
+def _collect_attached_files(case: Case) -> set[str]:
+    return collect_case_scan_digests(case).union(*(message.scans for _, message in list_case_messages(case)))

@@ -67,6 +67,14 @@ async def case_access_log_page(visit: PortalRequestContext) -> Response:
     return await _render_access_log(visit, f"/cases/{application}", details["number"], subjects)
 
 
+async def evaluation_access_log_page(visit: PortalRequestContext) -> Response:
+    """Show who opened the files of the evaluation's objections."""
+    evaluation = str(visit.request.path_params["evaluation"])
+    return await _render_access_log(
+        visit, f"/evaluations/{evaluation}", visit.translate("objections"), {evaluation: ""}
+    )
+
+
 async def person_access_log_page(visit: PortalRequestContext) -> Response:
     """Show who opened this person's account, their applications, or other cases and lists that name them."""
     account = visit.request.path_params["account"]

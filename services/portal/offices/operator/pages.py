@@ -6,6 +6,7 @@ from services.portal.offices.operator.audit import (
     audit_page,
     case_access_log_page,
     case_history_page,
+    evaluation_access_log_page,
     person_access_log_page,
 )
 from services.portal.offices.operator.bodies import commission_or_council_page, commissions_and_councils_page
@@ -21,6 +22,7 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/audit/log", security_log_page, GET_AND_POST),
     ("/cases/{application:uuid}/history", case_history_page, ()),
     ("/cases/{application:uuid}/openings", case_access_log_page, ()),
+    ("/evaluations/{evaluation:uuid}/openings", evaluation_access_log_page, ()),
     ("/people/{account:uuid}/openings", person_access_log_page, ()),
     ("/traces", trace_search_page, GET_AND_POST),
     ("/traces/{subject}", trace_page, ()),
