@@ -73,7 +73,4 @@ opinions-after-own:
   kk: Әріптестеріңіздің пікірлері өз пікіріңізді бергеннен кейін көрінеді.
   ru: Заключения коллег появятся здесь, когда вы дадите своё.
   en: Your colleagues' opinions appear here once you have given your own.
-conclusion-copied:
-  kk: Нысан сіздің пікіріңізден толтырылды. Қорытындыны өтініш беруші оқиды, сондықтан мәтінде аты-жөніңіз жоқ екенін тексеріңіз.
-  ru: Форма заполнена из вашего заключения. Общее заключение прочтёт заявитель, поэтому проверьте, что в тексте нет вашего имени.
-  en: The form is filled in from your opinion. The applicant will read the conclusion, so check that its text does not name you.
+conclusion-copied: {kk: "Нысан сіздің пікіріңізден толтырылды.", ru: "Форма заполнена из вашего заключения.", en: "The form is filled in from your opinion."}

@@ -267,6 +267,7 @@ ranking-points: {kk: "Балы", ru: "Баллы", en: "Points"}
 ranking-sum: {kk: "Сомасы", ru: "Сумма", en: "Sum"}
 ranking-outcome: {kk: "Нәтижесі", ru: "Итог", en: "Outcome"}
 ranked-granted: {kk: "Өтеді", ru: "Проходит", en: "Wins"}
+ranked-by-points-only: {kk: "Тек балы бойынша өтеді", ru: "Проходит только по баллам", en: "Wins by points only"}
 ranked-excluded: {kk: "Конкурстан шығарылды", ru: "Исключено", en: "Excluded"}
 exclude-application: {kk: "Конкурстан шығару", ru: "Исключить из конкурса", en: "Exclude from the competition"}
 reinstate-application: {kk: "Конкурсқа қайтару", ru: "Вернуть в конкурс", en: "Return to the competition"}

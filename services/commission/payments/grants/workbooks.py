@@ -50,7 +50,10 @@ def write_applications_workbook(call: str, rows: Sequence[CallRow], language: La
     columns = _name_columns(APPLICATION_COLUMN_WIDTHS, language)
     columns += [(title, ANSWER_COLUMN_WIDTH) for title in questions.values()]
     cells = [
-        [*_build_application_cells(call, row, language), *(_build_answer_cell(row, *key, language) for key in questions)]
+        [
+            *_build_application_cells(call, row, language),
+            *(_build_answer_cell(row, *key, language) for key in questions),
+        ]
         for row in rows
     ]
     return _write_workbook(get_display_name_for_code("grants", "applications", language), columns, cells)
