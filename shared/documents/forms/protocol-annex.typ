@@ -38,6 +38,7 @@
   #part([Конкурстан шығару], [Исключение из конкурса])
   #both([Өтінішке балл есептелмейді және орын берілмейді.], [Баллы по заявлению не учитываются, и место ему не присваивается.])
   #if scoring.recused.len() > 0 [#parbreak() #choices.recused.kk · #ru(choices.recused.ru): #scoring.recused.join(", ")]
+  #v(0.6em)
 ] else [
   #part([Бағалау], [Оценка])
   #if scoring.sheets.len() > 0 {

@@ -38,7 +38,7 @@ def build_member_points_table_for_annex(
     """Return the table of each member's points for one application's annex, or None if the sitting decided by vote."""
     item, scores = sitting.items[case.application], case.procedure.scores
     if item.is_excluded:
-        unscored = {"criteria": [], "sheets": [], "abstained": [], "kept_from": None, "added": 0}
+        unscored: dict[str, Any] = {"criteria": [], "sheets": [], "abstained": [], "kept_from": None, "added": 0}
         return {**_describe_ranking_row(case, item), **unscored, "recused": [get_name(m) for m in item.recused]}
     if item.standing is None or scores is None:
         return None

@@ -1,6 +1,7 @@
 """The commands that a user may be offered in a case's conversation."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
+from dataclasses import replace
 from datetime import datetime
 
 from services.intake.cases.application.available_commands import list_document_options
@@ -15,7 +16,6 @@ from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.fields import build_upload_url, documents_field, text_field, upload_field
-from shared.web.available_commands.form import JsonSchemaDict
 from shared.web.available_commands.offer import CandidateCommand
 
 
@@ -26,15 +26,19 @@ def list_conversation_commands(
     title = get_display_name_for_code("attachments", "other", language)
     files = {"scans": upload_field(case, "files", title, is_needed=False, is_optional=True)}
     if is_applicant:
-        yield _offer_message("write-to-office", case, files, with_expert=False)
+        message = CandidateCommand("write-to-office", handlers.post_message, path_params, schema=files)
+        yield _address(message, with_expert=False)
         if find_last_message_with_expert(case):
-            yield _offer_message("answer-expert", case, files, with_expert=True)
+            message = CandidateCommand("answer-expert", handlers.post_message, path_params, schema=files)
+            yield _address(message, with_expert=True)
     else:
         if caller.has_role(Role.INSTITUTE_EXPERT):
-            yield _offer_message("ask-applicant", case, files, with_expert=True)
+            message = CandidateCommand("ask-applicant", handlers.post_message, path_params, schema=files)
+            yield _address(message, with_expert=True)
         names = get_display_names(case.edition).documents
         titles = {code: getattr(names[code].title, language) for code in list_resubmittable_document_codes(case)}
-        yield _offer_message("write-to-applicant", case, files, with_expert=False)
+        message = CandidateCommand("write-to-applicant", handlers.post_message, path_params, schema=files)
+        yield _address(message, with_expert=False)
         if titles:
             to_office = {"with_expert": False}
             yield CandidateCommand(
@@ -60,16 +64,7 @@ def list_conversation_commands(
         )
 
 
-def _offer_message(
-    name: str, case: Case, schema: Mapping[str, JsonSchemaDict], *, with_expert: bool
-) -> CandidateCommand:
+def _address(message: CandidateCommand, *, with_expert: bool) -> CandidateCommand:
     """`example` repeats the preset, because a dry run sends only the required fields."""
     addressee = {"with_expert": with_expert}
-    return CandidateCommand(
-        name,
-        handlers.post_message,
-        {"application": case.application},
-        preset_fields={"document": None, **addressee},
-        example=addressee,
-        schema=schema,
-    )
+    return replace(message, preset_fields={"document": None, **addressee}, example=addressee)
