@@ -39,6 +39,7 @@ UNLISTED_COMMANDS = {
     r"intake/v1/offices/.*": "an office's details have their own page",
     r"intake/v1/executors/.*": "the head records absences, which are not part of a case",
     r"intake/v1/((applications/{application}|drafts/{draft})/)?documents": "forms name this URL for uploading scans",
+    r"scoring/v1/evaluations/{evaluation}/documents": "the form of an objection names this URL for uploading scans",
     r"intake/v1/(applications|register.*|incomplete-packages)/searches": "it is a POST only to keep the search text out of URLs",
     r"intake/v1/acts(/checks)?": "an act is uploaded as an archive, on its own page",
     r"intake/v1/procedures/.*/(amendments|values/checks)": "a procedure's values are checked and amended on their own page",
@@ -66,7 +67,7 @@ PREFILLED_FIELDS = {
     "request",
 }
 PREFILLED_FIELDS |= {"announcement", "wanted", "must_be_delivered", "with_expert", "of"}
-PREFILLED_FIELDS |= {"replaces", "version_seen", "must_differ", "confirms_receipt"}
+PREFILLED_FIELDS |= {"replaces", "version_seen", "files_seen", "must_differ", "confirms_receipt"}
 PREFILLED_FIELDS |= {"only_own_units", "estimated"}
 """Fields that the user never fills in, because the available command supplies them."""
 FIELDS_WITH_OWN_PAGE = {"values", "also_values"}

@@ -17,6 +17,7 @@ from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
 EXPERTISE_API_PATH = "/api/expertise/v1"
+STAFFING_COMMANDS = ("name-experts", "replace-expert")
 
 
 class CaseExpertise(NamedTuple):
@@ -43,6 +44,10 @@ async def fetch_examination(visit: PortalRequestContext, application: PathValue)
     return await none_if_forbidden_or_not_found(
         visit.api.read("/api/expertise/v1/expertises/{application}", application=application)
     )
+
+
+async def fetch_workloads(visit: PortalRequestContext) -> dict[str, object]:
+    return {"workloads": (await visit.api.read("/api/intake/v1/register/examinations/counts"))["experts"]}
 
 
 async def add_details_to_conclusions(

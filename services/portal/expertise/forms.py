@@ -7,7 +7,7 @@ from uuid import uuid4
 from starlette.responses import JSONResponse, Response
 
 from services.portal.cases.conversation import fetch_conversation
-from services.portal.cases.examination import EXPERTISE_API_PATH, fetch_examination
+from services.portal.cases.examination import EXPERTISE_API_PATH, STAFFING_COMMANDS, fetch_examination, fetch_workloads
 from services.portal.form_types import SubmittedForm
 from services.portal.visit import PortalRequestContext
 
@@ -16,7 +16,6 @@ DRAFT_DIGEST_INPUT = "replaces"
 """The hidden input that says from which draft or opinion the form's values come. It stays with them after a refusal."""
 DRAFTED_FIELDS = ("points", "comments", "recommended", "words", "report")
 FINDINGS_COMMANDS = (*DRAFT_KIND_BY_COMMAND, "correct-conclusion")
-STAFFING_COMMANDS = ("name-experts", "replace-expert")
 FORM_TEMPLATE_BY_COMMAND = {
     **dict.fromkeys(FINDINGS_COMMANDS, "expertise/findings_form.html"),
     **dict.fromkeys(STAFFING_COMMANDS, "expertise/staffing_form.html"),
@@ -34,10 +33,6 @@ async def fetch_institute_form_context(
         fetch_examination(visit, application), fetch_conversation(visit, application)
     )
     return {"examination": examination, "conversation": conversation, "draft_kind": DRAFT_KIND_BY_COMMAND.get(command)}
-
-
-async def fetch_workloads(visit: PortalRequestContext) -> dict[str, object]:
-    return {"workloads": (await visit.api.read("/api/intake/v1/register/examinations/counts"))["experts"]}
 
 
 async def is_draft_unchanged(visit: PortalRequestContext, command: str, submitted: SubmittedForm) -> bool:

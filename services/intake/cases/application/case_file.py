@@ -5,8 +5,8 @@ from datetime import datetime
 from typing import Any
 
 from services.intake.access import INTAKE_API_PREFIX
+from services.intake.cases.application.message_files import list_readable_message_files
 from services.intake.cases.application.queries_api import collect_case_scan_digests
-from services.intake.cases.conversation.access import list_readable_message_files
 from shared.case.case import Case
 from shared.case.corrections import list_digests_of_removed_files
 from shared.case.deadlines.timeline import list_filed_application_documents

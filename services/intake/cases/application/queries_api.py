@@ -11,6 +11,7 @@ from services.intake.access import INTAKE_API_PREFIX, OfficialCaller
 from services.intake.cases.application.complaints_summary import load_complaints_summary
 from services.intake.cases.application.expert_reports import can_read_expert_report
 from services.intake.cases.application.findings import load_appeal_options_response
+from services.intake.cases.application.message_files import list_readable_message_files
 from services.intake.cases.application.receipt import (
     ApplicationReceiptResponse,
     OneTimeCodeOnReceipt,
@@ -18,7 +19,6 @@ from services.intake.cases.application.receipt import (
 )
 from services.intake.cases.application.refusals import ScanRemoved
 from services.intake.cases.application.schemas import ApplicationResponse, build_application_response
-from services.intake.cases.conversation.access import list_readable_message_files
 from services.intake.identity.account import accounts
 from services.intake.identity.account.counter import get_account_holder_name_in_case
 from services.intake.identity.account.login import get_installation_secret

@@ -1,4 +1,4 @@
-"""Check who may read and write the messages and notes of a case, and set the author that the events record."""
+"""Check who may write messages and notes in a case, and set the author and role that are recorded in the events."""
 
 from collections.abc import Collection
 from dataclasses import replace
@@ -6,9 +6,8 @@ from datetime import datetime
 
 from services.intake.cases.conversation.refusals import NoConversationWithExpert
 from shared.case.case import Case
-from shared.case.conversation import find_last_message_with_expert, list_case_messages
+from shared.case.conversation import find_last_message_with_expert
 from shared.case.examination import is_examination_under_way, summarize_examination
-from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.case.people.representation import (
     can_act_for_applicant,
     iter_offices_that_may_read_case,
@@ -69,19 +68,3 @@ def authorize_involved_official(
         (office for office in iter_offices_that_may_read_case(case) if office in held_at), case.registered.provider
     )
     work.actor = build_event_actor(caller, *roles, provider=office)
-
-
-def can_read_messages_with_expert(caller: Caller, scope: CaseAccessScope) -> bool:
-    return all(can_read_case_part(caller, part, scope) for part in (CasePart.EXAMINATION, CasePart.FILE))
-
-
-def list_readable_message_files(case: Case, caller: Caller, now: datetime) -> list[str]:
-    """Return the digests of the files of the messages that the caller may read, including removed files."""
-    scope = CaseAccessScope.from_case(case)
-    reads_all = can_act_for_applicant(case, caller, now) or can_read_case_part(caller, CasePart.CONVERSATION, scope)
-    return [
-        digest
-        for _, message in list_case_messages(case)
-        if reads_all or (message.with_expert and can_read_messages_with_expert(caller, scope))
-        for digest in message.scans
-    ]

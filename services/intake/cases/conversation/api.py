@@ -6,8 +6,8 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX
+from services.intake.cases.application.message_files import can_read_messages_with_expert
 from services.intake.cases.application.queries_api import load_case_without_access_check
-from services.intake.cases.conversation.access import can_read_messages_with_expert
 from services.intake.cases.conversation.domain import Conversation
 from services.intake.cases.conversation.schemas import (
     CaseNoteResponse,

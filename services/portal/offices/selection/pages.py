@@ -11,9 +11,9 @@ from starlette.responses import Response
 from services.portal import eds, session
 from services.portal.api_client import ApiError
 from services.portal.api_types import Problem
+from services.portal.cases.examination import STAFFING_COMMANDS, fetch_workloads
 from services.portal.cases.merits import fetch_merits_of_cases
 from services.portal.command import prepare_command_form
-from services.portal.expertise.forms import STAFFING_COMMANDS, fetch_workloads
 from services.portal.form_types import SubmittedForm
 from services.portal.forms import (
     FormField,
