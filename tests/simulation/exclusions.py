@@ -37,5 +37,5 @@ class Exclusions:
             result = (event.step and event.step.outcome, event.ground, event.place, event.sum)
             is_right = result == ("refused", self.ground_by_case[case], None, None)
             require(is_right, "wrong-exclusion", f"the excluded {case} has {result}")
-        elif isinstance(event, ApplicationDecided):
+        elif isinstance(event, ApplicationDecided) and event.call:  # A case from before any call is voted on.
             require(event.place is not None, "wrong-exclusion", f"{case} competes, but has no place")
