@@ -8,14 +8,14 @@ from uuid import UUID
 
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 
-StoryWithOffice = Literal["grant", "sitting", "evaluation", "office", "complaint", "competition"]
+StoryWithOffice = Literal["grant", "sitting", "evaluation", "office", "complaint", "call"]
 PERIODS: dict[StoryWithOffice, tuple[datetime, datetime]] = {
     "office": (datetime(2015, 1, 1, tzinfo=UTC), datetime(2017, 1, 1, tzinfo=UTC)),
     "grant": (datetime(2019, 1, 1, tzinfo=UTC), datetime(2020, 6, 1, tzinfo=UTC)),
     "sitting": (datetime(2020, 6, 1, tzinfo=UTC), datetime(2022, 1, 1, tzinfo=UTC)),
     "evaluation": (datetime(2022, 1, 1, tzinfo=UTC), datetime(2026, 1, 1, tzinfo=UTC)),
     "complaint": (datetime(2026, 1, 1, tzinfo=UTC), datetime(2100, 1, 1, tzinfo=UTC)),
-    "competition": (datetime(2026, 1, 1, tzinfo=UTC), datetime(2100, 1, 1, tzinfo=UTC)),
+    "call": (datetime(2026, 1, 1, tzinfo=UTC), datetime(2100, 1, 1, tzinfo=UTC)),
 }
 """No example case may cross the end of a period, because its earlier deadlines would no longer be escalated.
 

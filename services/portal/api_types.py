@@ -1640,6 +1640,7 @@ class JournalEntriesPage(TypedDict):
 class StandardTermsResponse(TypedDict):
     pages: int
     uploaded_at: str | None
+    max_megabytes: int
 
 
 @final
@@ -2093,7 +2094,7 @@ class OfficeRoleResponse(TypedDict):
 
 @final
 class StoryResponse(TypedDict):
-    code: Literal["grant", "sitting", "evaluation", "office", "complaint", "operators", "competition"]
+    code: Literal["grant", "sitting", "evaluation", "office", "complaint", "operators", "call"]
     state: Literal["new", "filling", "ready", "failed"]
     done: int
     total: int

@@ -7,7 +7,6 @@ from starlette.responses import Response
 from services.portal.api_client import ApiError
 from services.portal.session import render_login
 from services.portal.visit import PortalRequestContext
-from shared.upload_limits import MAX_DOCUMENT_MEGABYTES
 
 
 class FormSizeLimit(NamedTuple):
@@ -44,9 +43,7 @@ FORM_SIZE_LIMIT_BY_PATH_SUFFIX = {
     **dict.fromkeys(("/cases", "/cases/complaints", "/examinations"), FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES)),
     "/hand-overs": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
     "/estimate": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
-    "/contract-text": FormSizeLimit(
-        MAX_DOCUMENT_MEGABYTES * 1_000_000, "standard-terms-too-large", requires_login=True
-    ),
+    "/contract-text": FormSizeLimit(20_000_000, "standard-terms-too-large", requires_login=True),
     "/new-agency": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
     "/agencies/{name}/change": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
     "/take-over-act": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),

@@ -52,34 +52,34 @@ sitting:
     entrepreneur: sitting-applicant
   commission: {chair: sitting-chair, deputy: sitting-deputy, member-1: sitting-member, secretary: sitting-secretary}
 
-competition:
+call:
   procedure: example-grants-2026/innovation
   details:
     address: {kk: "Үлгі қаласы, Орталық алаң, 2", ru: "г. Улги, Центральная площадь, 2", en: "2 Central Square, Ulgi"}
     hours: {kk: "Дүйсенбі – жұма, 9:00–18:30", ru: "Понедельник – пятница, 9:00–18:30", en: "Monday to Friday, 9:00–18:30"}
     telephone: "+77015555505"
   people:
-    competition-applicant: {name: Мөлдір Сағындықова, number: "90061440601", role: applicant}
-    competition-clerk: {name: Аружан Кенжебаева, number: "96012540602", role: chancellery}
-    competition-executor: {name: Денис Мельник, number: "88100330603", role: executor}
-    competition-head: {name: Гүлнар Омарова, number: "74031740604", role: head}
-    competition-institute-head: {name: Болат Есенғалиев, number: "66112830605", role: institute-head}
-    competition-expert-1: {name: Ирина Цой, number: "81052140606", role: institute-expert}
-    competition-expert-2: {name: Нұржан Бектұров, number: "79080930607", role: institute-expert}
-    competition-expert-3: {name: Ләззат Әмірова, number: "85021640608", role: institute-expert}
-    competition-secretary: {name: Томирис Жанәбілова, number: "93090440609", role: secretary}
-    competition-chair: {name: Ермек Сұлтанов, number: "71071230610", role: chair}
-    competition-deputy: {name: Татьяна Руденко, number: "77042340611", role: chair}
-    competition-member: {name: Азамат Қожахметов, number: "83120730612", role: member}
+    call-applicant: {name: Мөлдір Сағындықова, number: "90061440601", role: applicant}
+    call-clerk: {name: Аружан Кенжебаева, number: "96012540602", role: chancellery}
+    call-executor: {name: Денис Мельник, number: "88100330603", role: executor}
+    call-head: {name: Гүлнар Омарова, number: "74031740604", role: head}
+    call-institute-head: {name: Болат Есенғалиев, number: "66112830605", role: institute-head}
+    call-expert-1: {name: Ирина Цой, number: "81052140606", role: institute-expert}
+    call-expert-2: {name: Нұржан Бектұров, number: "79080930607", role: institute-expert}
+    call-expert-3: {name: Ләззат Әмірова, number: "85021640608", role: institute-expert}
+    call-secretary: {name: Томирис Жанәбілова, number: "93090440609", role: secretary}
+    call-chair: {name: Ермек Сұлтанов, number: "71071230610", role: chair}
+    call-deputy: {name: Татьяна Руденко, number: "77042340611", role: chair}
+    call-member: {name: Азамат Қожахметов, number: "83120730612", role: member}
   main_roles:
-    member: competition-member
-    secretary: competition-secretary
-    chair: competition-chair
-    deputy: competition-deputy
-    expert: competition-expert-1
-    institute-head: competition-institute-head
-    head: competition-head
-    executor: competition-executor
-    clerk: competition-clerk
-    entrepreneur: competition-applicant
-  commission: {chair: competition-chair, deputy: competition-deputy, member-1: competition-member, secretary: competition-secretary}
+    member: call-member
+    secretary: call-secretary
+    chair: call-chair
+    deputy: call-deputy
+    expert: call-expert-1
+    institute-head: call-institute-head
+    head: call-head
+    executor: call-executor
+    clerk: call-clerk
+    entrepreneur: call-applicant
+  commission: {chair: call-chair, deputy: call-deputy, member-1: call-member, secretary: call-secretary}

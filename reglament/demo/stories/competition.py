@@ -16,7 +16,7 @@ from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 
 async def fill_competition(clock: DemonstrationClock, operator: Client, job: FillingJob) -> None:
     """The story has no period of its own to mark it as filled, so after a restart its last sitting tells that."""
-    sender = CompetitionSender("competition", load_competition_plan(), LoggedInDemoClients(operator))
+    sender = CompetitionSender("call", load_competition_plan(), LoggedInDemoClients(operator))
     if not await sender.has_last_sitting_begun():
         await sender.send_all_days(clock, job)
     await enter_competition(clock)

@@ -13,7 +13,7 @@ rounds:
            decide: 2026-03-04, approve: 2026-03-04, notify: 2026-03-04, offer-contract: 2026-03-12, accept-contract: 2026-03-12,
            pay: 2026-03-12}
     projects:
-      - {applicant: competition-applicant, title: Қой жүнінен жылу оқшаулағыш, activity: Құрылыс материалдары, amount: 4000000, own: 1500000, months: 6, points: [9, 8, 9]}
+      - {applicant: call-applicant, title: Қой жүнінен жылу оқшаулағыш, activity: Құрылыс материалдары, amount: 4000000, own: 1500000, months: 6, points: [9, 8, 9]}
       - {applicant: Павел Штерн, title: Датчики для зернохранилищ, activity: Приборостроение, amount: 3500000, own: 900000, months: 5, points: [8, 7, 8]}
   # The sitting waits for one member. The best project lacks co-financing, and the institute advises against the third.
   - days: {register: 2026-09-14, check: 2026-09-14, send: 2026-09-14, name-experts: 2026-09-14, first-opinion: 2026-09-24,

@@ -16,7 +16,7 @@ from reglament.demo.stories.grant_office import fill_grant_office
 from reglament.demo.stories.onlookers import WatchedGrant, prepare_watched_grant
 from shared.texts.languages import Language
 
-Story = Literal["grant", "sitting", "evaluation", "office", "complaint", "operators", "competition"]
+Story = Literal["grant", "sitting", "evaluation", "office", "complaint", "operators", "call"]
 StoryState = Literal["new", "filling", "ready", "failed"]
 OFFICE_STORY_CASE_COUNT = 24
 """How many cases the story gives the main office, unless it has been filled with another number."""
@@ -52,7 +52,7 @@ class StoryOpener:
         elif state == "ready":
             if not self.demo.jobs.running:  # Otherwise its people work at the story's own time meanwhile.
                 await self._get_period(staff).enter()
-                if story == "competition":
+                if story == "call":
                     await enter_competition(self.demo.clock)
         elif story == "office":
             filling = await self.demo.filler.load_filling_status()
@@ -64,7 +64,7 @@ class StoryOpener:
     async def _is_filled(self, story: Story) -> bool:
         if story == "operators":
             return self.watched_grant is not None
-        if story == "competition":
+        if story == "call":
             return self.is_competition_filled
         return story == "grant" or await self._get_period(story).is_filled()
 
@@ -74,7 +74,7 @@ class StoryOpener:
     def _get_filling_work(self, story: Story, accounts: dict[str, str]) -> FillingWork:
         work: dict[Story, FillingWork] = {
             "sitting": partial(fill_grant_office, self.demo.clock),
-            "competition": self._fill_competition,
+            "call": self._fill_competition,
             "evaluation": self._fill_evaluations,
             "complaint": partial(self.demo.filler.fill_example_office, MAX_SAMPLE_CASE_COUNT, []),
             "operators": partial(self._prepare_watched_grant, accounts),

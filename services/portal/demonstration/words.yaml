@@ -14,8 +14,8 @@ stories-others-how:
   ru: "Выберите роль. Люди вымышлены. В первый раз придётся немного подождать, пока поступят дела."
   en: "Choose a role. The people are invented. On the first visit, you wait a little while the cases come in."
 stories-all: {kk: "Барлық сценарийлер", ru: "Все сценарии", en: "All stories"}
-story-competition: {kk: "Гранттар конкурсы", ru: "Конкурс грантов", en: "A grant competition"}
-story-competition-how:
+story-call: {kk: "Гранттар конкурсы", ru: "Конкурс грантов", en: "A grant competition"}
+story-call-how:
   kk: "Сараптамадан өткен үш жобаға балл қойыңыз: біреуінің өз салымы жетпейді. Бұрынғы екі жеңімпаздан есеп күтілуде, жаңа қабылдау ашық."
   ru: "Поставьте баллы трём проектам после экспертизы: одному не хватает своего вклада. От двух прежних победителей ждут отчётов, открыт новый приём."
   en: "Score three examined projects, one of which lacks co-financing. Two earlier winners owe their reports, and a new call is open."

@@ -106,9 +106,9 @@ problems:
   signatory-not-named:
     title: {kk: "Шартта ұйым атынан кім қол қоятыны көрсетілмеген", ru: "В договоре не сказано, кто подписывает от организации", en: "The contract does not say who signs for the company"}
     fix:
-      kk: Оны шарттың деректемелеріне бірінші қол қойылғанға дейін ғана енгізуге болады.
-      ru: Внести это в реквизиты договора можно только до первой подписи.
-      en: It can be entered in the contract's requisites only until the first signature.
+      kk: Өтініш беруші немесе ол үшін кеңсе мұны бірінші қол қойылғанға дейін шарттың деректемелеріне енгізеді.
+      ru: Заявитель или канцелярия за него вносит это в реквизиты договора до первой подписи.
+      en: The applicant, or the chancellery for them, enters it in the contract's requisites before the first signature.
   annex-is-not-pdf:
     title: {kk: "Бұл PDF файлы емес", ru: "Это не файл PDF", en: "This is not a PDF file"}
     fix: {kk: "Құжатты мәтіндік редактордан PDF етіп сақтаңыз.", ru: "Сохраните документ в PDF из текстового редактора.", en: "Save the document as a PDF from a text editor."}

@@ -198,12 +198,10 @@ async def test_complaint_story_fills_without_the_main_office(
 async def test_competition_story_leaves_its_sitting_to_the_visitor(
     installation: Installation, module_visitors: Visitors
 ) -> None:
-    page = await open_story(module_visitors, "competition-member")
+    page = await open_story(module_visitors, "call-member")
     await page.follow("main a[href*=/sittings/]")
     assert "Сушка кумыса" in page.read()
-    rows = await list_register(await log_in(installation, "competition-head"))
+    rows = await list_register(await log_in(installation, "call-head"))
     assert Counter(row["outcome"] for row in rows) == {"granted": 2, "running": 4}
-    after_restart = CompetitionSender(
-        "competition", load_competition_plan(), LoggedInDemoClients(installation.operator)
-    )
+    after_restart = CompetitionSender("call", load_competition_plan(), LoggedInDemoClients(installation.operator))
     assert await after_restart.has_last_sitting_begun()

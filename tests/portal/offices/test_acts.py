@@ -79,7 +79,7 @@ async def test_published_act_page_lists_its_open_decisions(archive):
     response = await visitor.post("/acts", data={"key": "k"}, files=archive, headers=RUSSIAN)
     assert response.headers["location"].startswith("/acts/abai-2027?done=")
     announce = {"name": "announce-call", "title": "Объявить", "item": None, "blocked": None}
-    visitor, _ = operator_browser(acts=[ACT], commands=[announce], values=VALUES)
+    visitor, _ = operator_browser(acts=[ACT], commands=[announce], values=VALUES, offices=[])
     text = (await visitor.get("/acts/abai-2027", headers=RUSSIAN)).text
     assert "Ещё не сверены с вашим актом: основания отказа." in text
     assert 'href="/acts/abai-2027/ideas/values#ideas/total">Общий срок</a>. Шаги занимают больше.' in text

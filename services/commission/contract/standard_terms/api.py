@@ -4,12 +4,12 @@ import asyncio
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, File, Request, Response
-from pydantic import AwareDatetime, BaseModel, Field
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.contract.standard_terms import handlers
 from services.commission.contract.standard_terms.joining import find_terms_file
 from services.commission.contract.standard_terms.sample import build_sample_contract
+from services.commission.contract.standard_terms.schemas import StandardTermsResponse
 from shared.documents.annexes import MAX_ANNEX_PAGES, prepare_annex
 from shared.documents.rendering import render_pdf
 from shared.identity.roles import Role
@@ -25,20 +25,17 @@ router = APIRouter(prefix=COMMISSION_API_PREFIX + "/procedures/{act}/{procedure}
 OperatorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR))]
 
 
-class StandardTermsResponse(BaseModel):
-    """The office's terms that are joined to a procedure's new contracts. The sample contract shows them."""
-
-    pages: int = Field(description="Zero if there are no terms")
-    uploaded_at: AwareDatetime | None
-
-
 @router.get("/standard-terms", summary="Whether standard terms are joined to a procedure's contracts")
 async def get_standard_terms(
     act: str, procedure: str, request: Request, caller: OperatorCaller
 ) -> StandardTermsResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     file = await find_terms_file(work, await handlers.load_edition_with_contract(work, f"{act}/{procedure}"))
-    return StandardTermsResponse(pages=file.pages if file else 0, uploaded_at=file.at if file else None)
+    return StandardTermsResponse(
+        pages=file.pages if file else 0,
+        uploaded_at=file.at if file else None,
+        max_megabytes=MAX_STANDARD_TERMS_MEGABYTES,
+    )
 
 
 @router.post(

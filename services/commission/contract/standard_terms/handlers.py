@@ -3,6 +3,7 @@
 import hashlib
 
 from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.contract.standard_terms.commands import RemoveStandardTerms
 from services.commission.contract.standard_terms.domain import StandardTerms, TermsFile
 from shared.case.loading import load_regulation_edition_contents
 from shared.contracts.personal import derive_provider_encryption_key_id
@@ -13,13 +14,9 @@ from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import load_all_editions
 from shared.refusal import NotFound
 from shared.web.command_router import CommandRouter
-from shared.web.commands import ActorContext, Command
+from shared.web.commands import ActorContext
 
 router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/procedures/{act}/{procedure}", tags=["contracts"])
-
-
-class RemoveStandardTerms(Command):
-    """Stop joining the office's standard terms to new contracts."""
 
 
 async def load_edition_with_contract(work: UnitOfWork, code: str, *, or_bundled: bool = False) -> RegulationEdition:

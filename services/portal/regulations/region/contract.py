@@ -5,7 +5,6 @@ from starlette.responses import Response
 
 from services.portal.api_client import ApiError, encode_path_segment
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
-from shared.upload_limits import MAX_STANDARD_TERMS_MEGABYTES
 
 
 async def contract_text_page(visit: PortalRequestContext) -> Response:
@@ -39,7 +38,6 @@ async def _render_page(visit: PortalRequestContext, problem: ApiError | None = N
         problem.status if problem else 200,
         service=await visit.api.read("/api/intake/v1/procedures/{act}/{procedure}", act=act, procedure=procedure),
         terms=terms,
-        megabytes=MAX_STANDARD_TERMS_MEGABYTES,
         problem=problem and visit.describe_error(problem),
     )
 
