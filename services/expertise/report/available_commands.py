@@ -169,4 +169,4 @@ def _filter_steps_allowed_for_caller(
 def _add_step_field(offer: CandidateCommand, step_titles: dict[str, str]) -> CandidateCommand:
     if len(step_titles) > 1:
         return replace(offer, choices={"step": step_titles})
-    return replace(offer, preset_fields={"step": next(iter(step_titles))})
+    return replace(offer, preset_fields={**offer.preset_fields, "step": next(iter(step_titles))})
