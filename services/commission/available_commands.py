@@ -25,6 +25,7 @@ from services.commission.decisions.review.available_commands import (
     show_causes_on_grant_forms,
 )
 from services.commission.payments.contract.available_commands import offer_contract_money_commands
+from services.commission.payments.demand.available_commands import offer_to_lift_demands
 from services.commission.payments.payment.confirmation_commands import add_confirmation_commands
 from services.commission.payments.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payments.payment.list_available_commands import offer_recipient_list_commands
@@ -75,6 +76,7 @@ async def offer_application_commands(
     offers += [offer async for offer in offer_result_document_commands(work, case, language, is_specimen=is_specimen)]
     offers += await offer_recipient_list_commands(work, case)
     offers += await _offer_decision_and_benefit_commands(work, case, language)
+    offers += offer_to_lift_demands(case, language)
     offers += list_suspend_resume_extend_commands(case, language)
     if case.procedure.gives is None and not pays_by_contract(case.procedure):
         return offers

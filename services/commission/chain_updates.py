@@ -5,6 +5,7 @@ from shared.case.case import Case
 from shared.case.disputes.complaints import is_money_revoked, list_complaints_that_suspend_debt
 from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.loading import load_case
+from shared.case.money.demands import list_demands_to_lift
 from shared.case.money.payment_details import get_payment_details
 from shared.case.money.payment_status import ZERO_TENGE
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
@@ -57,6 +58,7 @@ def _publish_disputes(work: UnitOfWork, chain: list[Case]) -> None:
         is_disputed = any(complaint.registered.covers_chain for complaint in complaints) or _awaits_restoration(
             case, chain
         )
+        is_disputed |= any(map(list_demands_to_lift, others))
         if is_disputed != bool(told and told.is_disputed):
             work.record_integration_event(
                 case.subject, DebtDisputeChanged(happened_at=work.now, is_disputed=is_disputed)

@@ -24,6 +24,10 @@ from services.commission.payments.contract.account import (
     when_account_changes_then_update_contract_money,
     when_payment_details_are_corrected_then_change_contract_account,
 )
+from services.commission.payments.demand.reactions import (
+    when_demand_is_cancelled_then_lift_it,
+    when_repayment_is_demanded_then_apply_it,
+)
 from services.commission.revocations import (
     when_grant_is_revoked_then_stop_paying,
     when_revocation_is_quashed_then_restore_grant,
@@ -38,6 +42,7 @@ from shared.case.takeover import has_taken_over_grant
 from shared.case.withdrawal import answer_withdrawal_requests, get_events_that_trigger_withdrawal_check
 from shared.contracts.commission import ApplicationDetermined, ContractSigned, GrantStopped
 from shared.contracts.complaints import ComplaintDecided
+from shared.contracts.demands import DemandApplied, DemandWithdrawn, RepaymentDemanded
 from shared.contracts.intake import ApplicantErased, FigureSet
 from shared.contracts.money import GrantResumed, StandingChanged
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetailsChanged
@@ -68,6 +73,7 @@ async def when_case_changes_then_answer_withdrawal_request(work: UnitOfWork, row
 async def when_complaint_is_decided_then_carry_it_out(work: UnitOfWork, row: EventRow) -> None:
     await when_stop_is_cancelled_then_resume_benefit(work, row)
     await when_revocation_is_quashed_then_restore_grant(work, row)
+    await when_demand_is_cancelled_then_lift_it(work, row)
     await close_contract_if_decision_was_cancelled(work, await load_case(work, row.subject or ""))
 
 
@@ -107,6 +113,9 @@ REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     ),
     PaymentDetailsChanged.name(): _combine(when_account_changes_then_update_contract_money),
     GrantRevoked.name(): _combine(when_grant_is_revoked_then_stop_paying),
+    RepaymentDemanded.name(): _combine(when_repayment_is_demanded_then_apply_it),
+    DemandWithdrawn.name(): _combine(when_demand_is_cancelled_then_lift_it),
+    DemandApplied.name(): when_case_changes_then_update_its_chain,
     ComplaintDecided.name(): _combine(when_complaint_is_decided_then_carry_it_out),
     FigureSet.name(): when_figure_is_entered_then_index_benefits,
     BenefitRecalculated.name(): _combine(

@@ -12,8 +12,10 @@ from services.intake.cases.application.sum_ceiling import add_maximum_sum_hint_t
 from services.intake.cases.conversation.available_commands import list_conversation_commands
 from services.intake.cases.conversation.domain import Conversation
 from services.intake.cases.mistake.available_commands import list_commands_that_undo_mistakes
+from services.intake.cases.obligation.available_commands import list_obligation_commands
 from services.intake.cases.takeover.available_commands import list_takeover_commands
 from services.intake.disputes.complaint.available_commands import list_complaint_commands
+from services.intake.disputes.demand.available_commands import list_demand_commands
 from services.intake.disputes.hearing.available_commands import (
     build_announce_refusal_commands,
     list_hearing_reply_commands,
@@ -33,7 +35,14 @@ from shared.web.command_request import log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
-COMMAND_NAMES_WITH_APPLICANT_DATA = ("correct-registration", "register-again", "revoke-grant")
+COMMAND_NAMES_WITH_APPLICANT_DATA = (
+    "correct-registration",
+    "register-again",
+    "revoke-grant",
+    "demand-repayment",
+    "intend-demand-for-breach",
+    "record-breach",
+)
 """The commands whose forms are prefilled with the applicant's name, contact details or objections.
 
 A response that includes such a form reveals personal data, so it is recorded in the access log.
@@ -67,6 +76,8 @@ async def list_application_commands(
         *await list_commands_that_undo_mistakes(work, case, caller, language),
         *list_takeover_commands(case),
         *list_commands_to_cancel_refusal(case, caller),
+        *await list_demand_commands(work, case, caller, language),
+        *await list_obligation_commands(work, case, caller, language),
         *list_revocation_commands(case, caller, language),
     ]
     offers = await add_maximum_sum_hint_to_forms(work, case.edition, case.applied_at, offers, language)

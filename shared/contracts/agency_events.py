@@ -135,7 +135,7 @@ class ComplaintRegisteredData(ComplaintEventData):
 
     name = "complaint.registered"
 
-    about: str = Field(description="`decision`, `stop`, `revocation` or `silence`")
+    about: str = Field(description="`decision`, `stop`, `reduction`, `demand`, `revocation` or `silence`")
     late: bool = Field(description="The complaint came after the time to complain")
     due: Instant
 
@@ -282,7 +282,7 @@ class PaymentRecordedData(CaseEventData):
 
 
 class RepaymentRecordedData(CaseEventData):
-    """The recipient gave back overpaid money."""
+    """The recipient gave back overpaid or demanded money, or a part of the grant voluntarily."""
 
     name = "repayment.recorded"
     rights = ("money", "pay")
@@ -322,6 +322,24 @@ class GrantRecalculatedData(CaseEventData):
 
     name = "grant.recalculated"
     rights = ("money", "benefits")
+
+    sum: Tenge = None
+
+
+class RepaymentDemandedData(CaseEventData):
+    """The head demanded `sum` of a grant back. It is zero if the decision only stops a benefit."""
+
+    name = "repayment.demanded"
+    rights = ("money", "pay")
+
+    sum: Tenge = None
+
+
+class DemandLiftedData(CaseEventData):
+    """A demand for `sum` was withdrawn or quashed. What was repaid because of it is due to the recipient again."""
+
+    name = "repayment.demand-lifted"
+    rights = ("money", "pay")
 
     sum: Tenge = None
 
@@ -385,6 +403,8 @@ EVENT_DATA_CLASSES: tuple[type[AgencyEventData], ...] = (
     GrantStoppedData,
     GrantResumedData,
     GrantRecalculatedData,
+    RepaymentDemandedData,
+    DemandLiftedData,
     GrantReplacedData,
     GrantReinstatedData,
     QuestionAskedData,

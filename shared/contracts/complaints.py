@@ -10,7 +10,7 @@ from uuid import UUID
 from shared.contracts.common import Because, CaseFact, Digest, Instant
 from shared.contracts.personal import Personal
 
-ComplaintSubject = Literal["decision", "stop", "revocation", "silence", "reduction"]
+ComplaintSubject = Literal["decision", "stop", "revocation", "silence", "reduction", "demand"]
 """The subject of a complaint: a refusal or too small a grant, a stop, a revocation, no decision in time, or a reduction."""
 ComplaintOutcome = Literal["dismissed", "unconsidered", "cancelled"]
 """How a complaint ended. `cancelled` means that the complaint succeeded, whatever its subject was."""

@@ -144,6 +144,20 @@ revocation:
   signers: [*head]
   signed:
     - {name: Гүлнар Омарова, role: {kk: көрсетілетін қызметті берушінің басшысы, ru: руководитель услугодателя}, at: *hour, way: account}
+demand:
+  number: KRG/2019/000003
+  application: KRG/2019/000003
+  day: *day
+  applicant: *applicant
+  received: *dated
+  service: *service
+  announced: {kk: 2019 жылғы 12 желтоқсан, ru: 12 декабря 2019 года}
+  demand: {sum: 600 000}
+  repay_by: {kk: 2020 жылғы 20 қаңтар, ru: 20 января 2020 года}
+  reasons: Оборудование, указанное в смете, не куплено.
+  signers: [*head]
+  signed:
+    - {name: Гүлнар Омарова, role: {kk: көрсетілетін қызметті берушінің басшысы, ru: руководитель услугодателя}, at: *hour, way: account}
 decision:
   gives:
     what: {kk: Өмірлік қиын жағдай, ru: Трудная жизненная ситуация}

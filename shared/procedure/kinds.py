@@ -63,6 +63,8 @@ STEP_KINDS: dict[str, StepKind] = {
 DeadlineBesideStepsCode = Literal["pass_on_complaint", "answer_complaint", "resume_benefit", "carry_out"]
 CODES_OF_DEADLINES_WITHOUT_STEP: tuple[str, ...] = get_args(DeadlineBesideStepsCode)
 """The deadlines that belong to no step. A procedure's own codes have no underscore, so they never collide with these."""
+REVIEW_OBLIGATION_TASK_CODE = "review_obligation"
+DECIDE_BREACH_TASK_CODE = "decide_breach"
 DECIDE_REVOCATION_TASK_CODE = "decide_revocation"
 """The task that belongs to no step and has no deadline: to end the hearing before a revocation."""
 REVIEW_EARLY_DECISION_TASK_CODE = "review_early_decision"

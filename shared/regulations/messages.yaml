@@ -204,6 +204,117 @@ grant-revoked:
     ru: "Назначенное по заявлению № {number} отменено, так как документы были заведомо ложными. Выплат больше не будет, а выплаченное подлежит возврату. Основание: {law}. Причины: {reasons}"
     en: "The grant on application {number} is cancelled, because its documents were knowingly false. Nothing more is paid, and what was paid must be repaid. Legal basis: {law}. Reasons: {reasons}"
   sms: *decision-sms
+report-asked:
+  values: [obligation, "due:instant"]
+  title: {kk: "Есеп тапсыратын уақыт келді", ru: "Пора сдать отчёт", en: "Your report is due"}
+  text:
+    kk: "Міндеттеме: {obligation}. Оның орындалуы туралы есеп тапсырыңыз. Соңғы мерзімі: {due:instant}."
+    ru: "Обязательство: {obligation}. Сдайте отчёт о его исполнении. Последний срок: {due:instant}."
+    en: "Obligation: {obligation}. Please report on it. The deadline is {due:instant}."
+  sms: &report-sms
+    kk: "{number}: есеп тапсыру керек. Соңғы мерзім: {due}. Тел. {phone}"
+    ru: "{number}: нужно сдать отчёт. Крайний срок: {due}. Тел. {phone}"
+    en: "{number}: please hand in your report. Deadline: {due}. Tel. {phone}"
+report-overdue:
+  values: [obligation, "due:instant"]
+  title: {kk: "Есебіңіз бізге түскен жоқ", ru: "Мы не получили ваш отчёт", en: "We have not received your report"}
+  text:
+    kk: "Міндеттеме: {obligation}. Көрсетілген мерзім: {due:instant}. Есепті әлі де тапсыруға болады. Әйтпесе басшы сізді тыңдағаннан кейін талап қоя алады."
+    ru: "Обязательство: {obligation}. Указанный срок: {due:instant}. Отчёт ещё можно сдать. Иначе руководитель, заслушав вас, может предъявить требование."
+    en: "Obligation: {obligation}. The stated deadline was {due:instant}. You can still hand the report in. Otherwise the head may make a demand, after hearing you."
+report-received:
+  values: [obligation]
+  title: {kk: "Есебіңіз түсті", ru: "Ваш отчёт получен", en: "Your report was received"}
+  text:
+    kk: "Міндеттеме: {obligation}. Тексеру нәтижесін хабарлаймыз."
+    ru: "Обязательство: {obligation}. О результате проверки мы сообщим."
+    en: "Obligation: {obligation}. We will tell you the result of our check."
+report-entered:
+  values: [obligation]
+  title: {kk: "Қызметкер есеп енгізді", ru: "Сотрудник внёс отчёт", en: "An official has entered a report"}
+  text:
+    kk: "Міндеттеме: {obligation}. Енгізілген мәліметтерді жеке кабинеттен немесе мекемеден көре аласыз."
+    ru: "Обязательство: {obligation}. Внесённые сведения можно посмотреть в личном кабинете или в учреждении."
+    en: "Obligation: {obligation}. You can read it in your cabinet or at the office."
+report-accepted:
+  values: [obligation]
+  title: {kk: "Есеп қабылданды", ru: "Отчёт принят", en: "The report is accepted"}
+  text:
+    kk: "Міндеттеме: {obligation}. Ол осы кезең үшін орындалды."
+    ru: "Обязательство: {obligation}. За этот период оно исполнено."
+    en: "Obligation: {obligation}. It is met for this period."
+report-returned:
+  values: [obligation, reason]
+  title: {kk: "Есеп пысықтауға қайтарылды", ru: "Отчёт возвращён на доработку", en: "Your report needs corrections"}
+  text:
+    kk: "Міндеттеме: {obligation}. Есепті түзетіп, қайта тапсырыңыз. Себебі: {reason}"
+    ru: "Обязательство: {obligation}. Исправьте отчёт и сдайте его заново. Причина: {reason}"
+    en: "Obligation: {obligation}. Please correct the report and hand it in again. Reason: {reason}"
+  sms: *report-sms
+report-breached:
+  values: [obligation, reason]
+  title: {kk: "Есеп бойынша бұзушылық анықталды", ru: "По отчёту выявлено нарушение", en: "The report shows a breach"}
+  text:
+    kk: "Міндеттеме: {obligation}. Бұл әлі талап емес. Талап қойылатын болса, алдымен сізді тыңдаймыз. Себебі: {reason}"
+    ru: "Обязательство: {obligation}. Это ещё не требование. Если до него дойдёт, вас сначала заслушают. Причина: {reason}"
+    en: "Obligation: {obligation}. This is not a demand. If one follows, you will be heard first. Reason: {reason}"
+report-excused:
+  values: [obligation, reason]
+  title: {kk: "Тексеру талапсыз жабылды", ru: "Проверка закрыта без требования", en: "The review is closed without a demand"}
+  text:
+    kk: "Міндеттеме: {obligation}. Осы кезең үшін ештеңе істеудің қажеті жоқ. Себебі: {reason}"
+    ru: "Обязательство: {obligation}. За этот период ничего делать не нужно. Причина: {reason}"
+    en: "Obligation: {obligation}. You need do nothing for this period. Reason: {reason}"
+report-reopened:
+  values: [obligation, reason]
+  title: {kk: "Тексеру қайта ашылды", ru: "Проверка возобновлена", en: "The review is reopened"}
+  text:
+    kk: "Міндеттеме: {obligation}. Оны тексеру қате жабылған. Себебі: {reason}"
+    ru: "Обязательство: {obligation}. Его проверку закрыли по ошибке. Причина: {reason}"
+    en: "Obligation: {obligation}. Its review was closed by mistake. Reason: {reason}"
+report-extended:
+  values: [obligation, "day:day", reason]
+  title: {kk: "Есеп мерзімі ұзартылды", ru: "Срок отчёта продлён", en: "You have more time for the report"}
+  text:
+    kk: "Міндеттеме: {obligation}. Жаңа соңғы күн: {day:day}. Себебі: {reason}"
+    ru: "Обязательство: {obligation}. Новый последний день: {day:day}. Причина: {reason}"
+    en: "Obligation: {obligation}. The new last day is {day:day}. Reason: {reason}"
+demand-intended:
+  values: [number, sum, "since:day", "until:instant", reasons]
+  title: {kk: "Сізге талап қойылуы мүмкін. Қарсылық білдіре аласыз", ru: "Вам могут предъявить требование. Вы можете возразить", en: "We intend to make a demand. You may object"}
+  text:
+    kk: "№ {number} өтініш бойынша алдын ала шешім бар. Біз {sum} теңгені қайтаруды талап етпекпіз. Көмекті мына күннен тоқтатып, содан бергі кезең үшін төленгенді қайтаруды талап етпекпіз: {since:day}. Жеке кабинетте немесе өзіңіз келіп қарсылық білдірудің соңғы мерзімі: {until:instant}. Себептері: {reasons}"
+    ru: "По заявлению № {number} есть предварительное решение. Мы намерены потребовать вернуть {sum} тенге. Мы намерены прекратить помощь с {since:day} и потребовать выплаченное за время с этого дня. Последний срок для возражения в личном кабинете или при личном обращении: {until:instant}. Причины: {reasons}"
+    en: "There is a preliminary decision on application {number}. We intend to demand {sum} tenge back. We intend to stop the benefit from {since:day}, and to claim what was paid for the time since. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
+  sms: *hearing-sms
+demand-dropped:
+  title: {kk: "Хабарланған талап қойылмайды", ru: "Объявленное требование не предъявят", en: "The announced demand is dropped"}
+  text:
+    kk: "Тыңдау аяқталды. Ол бойынша ештеңе қайтарудың қажеті жоқ."
+    ru: "Заслушивание завершено. Возвращать по нему ничего не нужно."
+    en: "The hearing is over. You do not have to repay anything because of it."
+repayment-demanded:
+  values: [number, sum, "due:instant", "since:day", reasons]
+  title: {kk: "Сізге талап қойылды", ru: "Вам предъявлено требование", en: "We have made a demand"}
+  text:
+    kk: "№ {number} өтініш бойынша шешім қабылданды. Сіз {sum} теңгені қайтаруға тиіссіз. Соңғы мерзімі: {due:instant}. Көмек мына күннен тоқтатылады: {since:day}. Себептері: {reasons}"
+    ru: "По заявлению № {number} принято решение. Вы должны вернуть {sum} тенге. Последний срок: {due:instant}. Помощь прекращается с {since:day}. Причины: {reasons}"
+    en: "A decision was made on application {number}. You must return {sum} tenge. The deadline is {due:instant}. The benefit stops from {since:day}. Reasons: {reasons}"
+  sms: *decision-sms
+demand-withdrawn:
+  values: [reason]
+  title: {kk: "Талап кері қайтарып алынды", ru: "Требование отозвано", en: "The demand is withdrawn"}
+  text:
+    kk: "Ол бойынша ештеңе қайтарудың қажеті жоқ. Себебі: {reason}"
+    ru: "Возвращать по нему ничего не нужно. Причина: {reason}"
+    en: "You do not have to repay anything because of it. Reason: {reason}"
+demand-lifted:
+  values: [sum]
+  title: {kk: "Талап есептен алынды", ru: "Требование снято с учёта", en: "The demand is lifted"}
+  text:
+    kk: "{sum} теңге талабы енді есепке алынбайды. Артық қайтарған ақшаңыз болса, ол сізге қайта төленеді."
+    ru: "Требование на {sum} тенге больше не учитывается. Если вы вернули лишнее, эти деньги выплатят обратно."
+    en: "The demand for {sum} tenge no longer counts. Anything that you repaid in excess will be refunded."
 contract-closed-for-revocation:
   title: {kk: "Шарт жабылды", ru: "Договор закрыт", en: "The contract is closed"}
   text:

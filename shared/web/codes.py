@@ -9,8 +9,10 @@ from shared.contracts.open_schemas import KNOWN_VALUES_KEY
 from shared.identity.roles import Role
 from shared.procedure.kinds import (
     CODES_OF_DEADLINES_WITHOUT_STEP,
+    DECIDE_BREACH_TASK_CODE,
     DECIDE_REVOCATION_TASK_CODE,
     REVIEW_EARLY_DECISION_TASK_CODE,
+    REVIEW_OBLIGATION_TASK_CODE,
     STEP_KINDS,
 )
 from shared.texts.texts import load_display_names
@@ -53,7 +55,14 @@ StepKindCode = Annotated[str, build_enum_schema(STEP_KINDS)]
 TaskKindCode = Annotated[
     str,
     build_enum_schema(
-        [*STEP_KINDS, *CODES_OF_DEADLINES_WITHOUT_STEP, DECIDE_REVOCATION_TASK_CODE, REVIEW_EARLY_DECISION_TASK_CODE]
+        [
+            *STEP_KINDS,
+            *CODES_OF_DEADLINES_WITHOUT_STEP,
+            REVIEW_OBLIGATION_TASK_CODE,
+            DECIDE_BREACH_TASK_CODE,
+            DECIDE_REVOCATION_TASK_CODE,
+            REVIEW_EARLY_DECISION_TASK_CODE,
+        ]
     ),
 ]
 """The kind of a task's step, or the task's own code if it belongs to no step."""

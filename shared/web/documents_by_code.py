@@ -16,6 +16,7 @@ from shared.case.disputes.revocation import (
     list_revocations,
 )
 from shared.case.loading import load_case
+from shared.case.money.demands import DEMAND_DOCUMENT_KIND, list_demands
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.schema_names import published_as
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
@@ -91,7 +92,7 @@ class PaperShown(BaseModel):
     signed: list[SignatureShown]
     cancelled: DocumentCancellationResponse | None = None
     is_revoked: bool = Field(False, description="The head has revoked the grant that the document states")
-    is_quashed: bool = Field(False, description="The document states a revocation that a complaint has undone")
+    is_quashed: bool = Field(False, description="The document states a revocation or a demand that has been undone")
 
 
 class DocumentLookup(Command):
@@ -175,6 +176,16 @@ def _describe_decision_cancellation(document: PdfDocument, case: Case | None) ->
     return DocumentCancellationResponse(on=day, replaced_by=cancellation.number)
 
 
+def _is_quashed(document: PdfDocument, issued: IssuedDocument, case: Case) -> bool:
+    if document.kind == DEMAND_DOCUMENT_KIND:
+        return any(
+            issued.place == build_document_location(DEMAND_DOCUMENT_KIND, case.application, version=ordinal)
+            for ordinal, demand in enumerate(list_demands(case), 1)
+            if demand.cancellation
+        )
+    return document.kind == REVOCATION_DOCUMENT_KIND and _is_quashed_revocation(issued, case)
+
+
 def _is_quashed_revocation(issued: IssuedDocument, case: Case) -> bool:
     """Only the latest revocation can stand."""
     latest = build_document_location(REVOCATION_DOCUMENT_KIND, case.application, version=len(list_revocations(case)))
@@ -195,7 +206,7 @@ async def _summarize_document(
         is_revoked=bool(
             case and document.kind in DOCUMENT_KINDS_THAT_STATE_GRANT and await is_revoked_in_chain(work, case)
         ),
-        is_quashed=bool(case and document.kind == REVOCATION_DOCUMENT_KIND and _is_quashed_revocation(issued, case)),
+        is_quashed=bool(case and _is_quashed(document, issued, case)),
         signed=[
             SignatureShown(name=s["name"], at=s["at"][document_language]) for s in document.values.get("signed", ())
         ],

@@ -264,6 +264,18 @@ intake:
   POST /applications/{application}/revocation: head
   GET /applications/{application}/revocation/announcement/paper: applicant officials auditor no-example
   GET /applications/{application}/revocation/paper: applicant officials auditor no-example
+  POST /applications/{application}/demands/announcement: head
+  POST /applications/{application}/demands: head
+  POST /applications/{application}/demands/{demand}/withdrawal: head
+  GET /applications/{application}/demands/{demand}/paper: applicant officials auditor no-example
+  GET /applications/{application}/obligations: applicant officials auditor
+  POST /applications/{application}/obligations/{review}/reports: applicant clerk executor clerk@settlement executor@settlement
+  POST /applications/{application}/obligations/{review}/acceptance: executor
+  POST /applications/{application}/obligations/{review}/breach: executor
+  POST /applications/{application}/obligations/{review}/return: executor
+  POST /applications/{application}/obligations/{review}/excusal: head
+  POST /applications/{application}/obligations/{review}/reopening: head
+  POST /applications/{application}/obligations/{review}/extension: head
   POST /applications/{application}/annulment: provider-officials clerk@settlement
   POST /applications/{application}/takeover/reversal: head
   POST /providers/{provider}/imports/checks: head
@@ -439,6 +451,7 @@ commission:
   POST /contracts/{application}/write-offs: executor
   POST /contracts/{application}/reversals: executor
   POST /contracts/{application}/restoration: executor
+  POST /applications/{application}/demand-liftings: executor
   GET /applications/{application}/verdict: provider-officials auditor
 
   GET /budgets/{provider}/{year}: payment-readers

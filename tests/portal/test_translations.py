@@ -32,7 +32,7 @@ def test_every_text_is_used():
     prefixes = tuple(re.findall(r'"([\w-]*-)" ~', PORTAL_SOURCE_TEXT))
     prefixes += tuple(re.findall(r'translate\(f"([\w-]*-)\{', PORTAL_SOURCE_TEXT))
     suffixes = {"-hearing", "-state-open", "-state-refused", "-from"}
-    quoted |= {about + suffix for about in ("reduction", "revocation") for suffix in suffixes}
+    quoted |= {about + suffix for about in ("reduction", "revocation", "demand") for suffix in suffixes}
     quoted |= {text.button for text in load_command_texts().commands.values()}
     unquoted = [name for name in TRANSLATIONS if not {name, name.removesuffix("-how")} & quoted]
     assert [name for name in unquoted if not name.startswith(prefixes)] == []

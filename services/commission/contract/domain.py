@@ -183,6 +183,22 @@ class GrantContract(Aggregate):
         by: UUID
         at: datetime
 
+    class SumForfeited(Aggregate.Event, ContractSum):
+        demand: UUID
+        by: UUID
+        at: datetime
+
+    class ForfeitLifted(Aggregate.Event):
+        demand: UUID
+        by: UUID
+        at: datetime
+
+    class WriteOffLapsed(Aggregate.Event, ContractSum):
+        """`sum` of the write-off has no debt any more, and must not forgive a later one."""
+
+        entry: int
+        at: datetime
+
     class ContractRevoked(Aggregate.Event):
         by: UUID | None
         at: datetime
@@ -221,6 +237,7 @@ class GrantContract(Aggregate):
         self.entries: dict[int, MoneyEntry] = {}
         self.is_revoked = self.is_taken_over = False
         self.entries_before_revocation = 0
+        self.forfeits: dict[UUID, Decimal] = {}
         self.lapsed_write_offs: set[int] = set()
 
     @property
@@ -346,6 +363,18 @@ class GrantContract(Aggregate):
     def reverse_entry(self, entry: int, reason: Personal, by: UUID, at: datetime) -> None:
         self.entries[entry] = replace(self.entries[entry], reversal=reason.text or "")
 
+    @event(SumForfeited)
+    def forfeit(self, demand: UUID, provider: str, sum: str, by: UUID, at: datetime) -> None:
+        self.forfeits[demand] = Decimal(sum)
+
+    @event(ForfeitLifted)
+    def lift_forfeit(self, demand: UUID, by: UUID, at: datetime) -> None:
+        del self.forfeits[demand]
+
+    @event(WriteOffLapsed)
+    def let_write_off_lapse(self, entry: int, provider: str, sum: str, at: datetime) -> None:
+        self.entries[entry] = replace(self.entries[entry], lapsed=self.entries[entry].lapsed + Decimal(sum))
+
     @event(ContractRevoked)
     def revoke(self, by: UUID | None, at: datetime) -> None:
         self.is_revoked = True
@@ -440,6 +469,9 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "contract.takeover-reversed": GrantContract.TakeoverReversed,
     "contract.entry-recorded": GrantContract.EntryRecorded,
     "contract.entry-reversed": GrantContract.EntryReversed,
+    "contract.sum-forfeited": GrantContract.SumForfeited,
+    "contract.forfeit-lifted": GrantContract.ForfeitLifted,
+    "contract.write-off-lapsed": GrantContract.WriteOffLapsed,
     "contract.revoked": GrantContract.ContractRevoked,
     "contract.restored": GrantContract.ContractRestored,
 }

@@ -7,7 +7,8 @@ from typing import Literal
 
 from shared.contracts.payment_details import PaymentDetails
 
-EntryKind = Literal["paid", "returned", "repaid", "written-off"]
+EntryKind = Literal["paid", "returned", "repaid", "written-off", "given-back"]
+"""`given-back` is a voluntary return, which lowers the grant by its sum."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,7 +29,7 @@ class MoneyEntry:
     """An official's record that an order was paid or returned, or that a debt was repaid or written off.
 
     `reports_seen` counts the treasury's reports on the order that preceded the entry. `reversal` is the reason for which
-    the entry was reversed, or None while it stands.
+    the entry was reversed, or None while it stands. `lapsed` is the part of a write-off whose demand was lifted.
     """
 
     number: int
@@ -40,3 +41,4 @@ class MoneyEntry:
     reason: str
     reports_seen: int
     reversal: str | None = None
+    lapsed: Decimal = Decimal(0)

@@ -3,6 +3,7 @@
 from services.commission.payments.balance import api as balance_api
 from services.commission.payments.contract import api as contract_api
 from services.commission.payments.contract.projections import CONTRACT_TASKS_PROJECTION
+from services.commission.payments.demand import handlers as demand_handlers
 from services.commission.payments.grants import api as grants_api
 from services.commission.payments.grants.projections import CALL_APPLICATIONS_PROJECTION
 from services.commission.payments.journal import api as journal_api
@@ -32,6 +33,7 @@ AREA = Area(
         confirming.router,
         *order_api.ROUTERS,
         contract_api.router,
+        demand_handlers.router,
         grants_api.router,
         oversight_api.router,
         journal_api.router,

@@ -24,6 +24,8 @@ from services.intake.cases.incomplete import api as incomplete_api
 from services.intake.cases.incomplete import domain as incomplete_domain
 from services.intake.cases.incomplete import handlers as incomplete_handlers
 from services.intake.cases.mistake import annulment, removal
+from services.intake.cases.obligation import api as obligation_api
+from services.intake.cases.obligation import handlers as obligation_handlers
 from services.intake.cases.recipient_list import api as recipient_list_api
 from services.intake.cases.recipient_list import domain as recipient_list_domain
 from services.intake.cases.recipient_list import handlers as recipient_list_handlers
@@ -39,6 +41,8 @@ from shared.web.area import Area
 
 AREA = Area(
     routers=(
+        obligation_api.router,
+        obligation_handlers.router,
         registering.router,
         application_handlers.router,
         application_api.router,

@@ -1,6 +1,7 @@
 """Builds what the applicant sees about the hearing before a refusal: its current state, and the messages about it."""
 
 from collections.abc import Mapping
+from datetime import date, datetime
 from typing import Any, Literal
 from uuid import UUID
 
@@ -16,7 +17,9 @@ from shared.case.disputes.reduction import find_hearing_on_grant
 from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.disputes.revocation import RevocationHearing, find_standing_revocation
 from shared.case.money.benefit_texts import describe_benefit
+from shared.case.money.demands import find_first_stopped_day
 from shared.contracts.common import CaseFact
+from shared.contracts.demands import DemandIntended
 from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived, RefusalIntended
 from shared.contracts.recalculations import ReductionIntended
 from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended, RevocationNoticeDelivered
@@ -45,15 +48,17 @@ class HearingResponse(BaseModel):
 
     If `about` is `revocation`, the head intends to cancel a grant, and the state `refused` means that it was cancelled.
     If it is `reduction`, a payment is going to fall, and `refused` means that the benefit was recalculated.
+    If it is `demand`, the head intends to demand `debt` back, or to stop the benefit from `stop_since`.
     """
 
-    about: Literal["refusal", "revocation", "reduction"] = "refusal"
+    about: Literal["refusal", "revocation", "reduction", "demand"] = "refusal"
     is_quashed: bool = Field(False, description="A satisfied complaint has undone the revocation")
     reduced_to: dict[str, str] | None = Field(None, description="The texts that describe the benefit after a reduction")
     added_debt: str | None = Field(None, description="What the reduction would claim back of the payments so far")
     debt: str | None = Field(
         None, description="The most that a revocation would claim of what was sent before it was announced"
     )
+    stop_since: date | None = None
     announcement: UUID
     state: HearingState = Field(description="`lapsed` means that the case went on or ended without this decision")
     announced_at: AwareDatetime
@@ -78,7 +83,7 @@ def describe_hearing(case: Case) -> dict[str, Any] | None:
     if (hearing := find_hearing_on_grant(case) or find_latest_hearing(case)) is None:
         return None
     intent, waiver, removed = hearing.intent, hearing.waiver, list_digests_of_removed_files(case)
-    ground = None if isinstance(intent, ReductionIntended) else intent.ground
+    ground = None if isinstance(intent, ReductionIntended | DemandIntended) else intent.ground
     return {
         "announcement": str(hearing.announcement.id),
         "state": hearing.state,
@@ -104,6 +109,9 @@ def _describe_reduction(intent: ReductionIntended) -> dict[str, Any]:
 
 
 def _describe_revocation(case: Case, hearing: RevocationHearing) -> dict[str, Any]:
+    if isinstance(hearing.intent, DemandIntended):
+        since = find_first_stopped_day(case, hearing.intent)
+        return {"about": "demand", "debt": hearing.intent.debt, "stop_since": since and since.isoformat()}
     revoked = case.get_latest_event(GrantRevoked) if hearing.state == "refused" else None
     outcome = {"reasons": revoked.reasons.text, "is_quashed": not find_standing_revocation(case)} if revoked else {}
     debt = {"debt": hearing.intent.debt} if hearing.intent.debt else {}
@@ -174,10 +182,14 @@ def select_hearing_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
 def _build_revocation_params(case: Case, body: GrantRevoked) -> dict[str, Any]:
     rule = find_revocation_rule(case.calendar.to_local_date(body.happened_at))
     assert rule, "a grant is revoked only under a known law"
-    texts = describe_how_to_complain_in_document(case, body.happened_at, body.happened_at).values()
     return {
         "number": case.registered.number,
         "reasons": body.reasons.text,
         "law": {language: format_paragraph_reference(rule.paragraph, language) for language in LANGUAGES},
-        "complaint_note": {language: " ".join(text[language] for text in texts) for language in LANGUAGES},
+        "complaint_note": build_complaint_note(case, body.happened_at),
     }
+
+
+def build_complaint_note(case: Case, decided_at: datetime) -> dict[str, str]:
+    texts = describe_how_to_complain_in_document(case, decided_at, decided_at).values()
+    return {language: " ".join(text[language] for text in texts) for language in LANGUAGES}

@@ -16,6 +16,7 @@ from services.notification.cabinet.notice_params import (
     build_how_to_complain_params,
     get_decision_maker_title,
 )
+from services.notification.cabinet.obligation_messages import select_obligation_message
 from services.notification.cabinet.payment_messages import (
     find_event_prompting_bank_account_request,
     format_money_for_message,
@@ -213,6 +214,7 @@ def _select_message_template(case: Case, event: CaseEvent, body: CaseFact) -> tu
             return _build_escalation_message(case, body)
     return (
         _build_time_limit_message(case, body)
+        or select_obligation_message(case, body)
         or select_hearing_message(case, body)
         or _build_conversation_message(case, body)
         or _build_unpaid_fee_message(case, event)

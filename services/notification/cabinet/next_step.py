@@ -9,16 +9,19 @@ from services.notification.cabinet.placeholders import build_display_name_placeh
 from services.notification.cabinet.turns import ApplicantAction, ApplicantTurn, list_applicant_turns
 from shared.calendar.reason import format_day
 from shared.case.case import Case
+from shared.case.money.demands import list_standing_demands
 from shared.case.money.payment_details import pays_by_contract
+from shared.case.money.payment_orders import find_contract_task
 from shared.case.money.payment_status import calculate_payment_status
 from shared.case.money.recalculations import get_current_benefit
+from shared.case.obligations.reviews import CLOSED_STATES, list_reviews
 from shared.case.successors import get_contract_sum
 from shared.texts.amounts import format_money
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
 
-OfficeAction = Literal["decide", "answer", "countersign", "answer-complaint", "pay", "give-goods"]
-Ending = Literal["paid", "sent", "goods-given"]
+OfficeAction = Literal["decide", "answer", "countersign", "answer-complaint", "pay", "give-goods", "review-report"]
+Ending = Literal["paid", "sent", "goods-given", "closed"]
 
 
 class NextStepResponse(BaseModel):
@@ -48,10 +51,22 @@ def describe_next_step(case: Case, state: dict[str, Any]) -> dict[str, Any] | No
         return _describe("office", "decide")
     if case.is_erased or state["is_revoked"] or (state["succession"] or {}).get("cancelled"):
         return None
+    states = {review.state for review in list_reviews(case)}
+    if states & {"handed-in", "breached"}:
+        return _describe("office", "review-report" if "handed-in" in states else "decide")
     if state["result"]["event"] in ("ContractSigned", "ContractTakenOver") and pays_by_contract(case.procedure):
         is_paid = state["grant_payment"] and state["grant_payment"]["outcome"] == "paid"
+        if is_paid and states and states <= set(CLOSED_STATES) and _is_contract_settled(case):
+            return _describe("nobody", "closed")
         return _describe("nobody", "paid") if is_paid else _describe("office", "pay")
     return _describe_benefit_step(case, state["given"]) if state["given"] and not case.procedure.people else None
+
+
+def _is_contract_settled(case: Case) -> bool:
+    """A successor does not know what is owed under the earlier contracts."""
+    demands = list_standing_demands(case)
+    is_unknown = any(case.registered.predecessors or not demand.is_in_balance for demand in demands)
+    return not (is_unknown or find_contract_task(case))
 
 
 def _describe_benefit_step(case: Case, given: dict[str, Any]) -> dict[str, Any] | None:

@@ -8,6 +8,7 @@ from services.notification.deadline.benefit_end import calculate_benefit_end
 from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.events import CaseEvent
+from shared.case.money.demands import list_demands
 from shared.case.money.payment_details import get_payment_details_filed_with_application
 from shared.case.money.payment_status import get_granted_benefit, is_granted_in_kind
 from shared.contracts.commission import PaymentMade, PaymentSentBack
@@ -70,7 +71,13 @@ def _select_contract_balance_message(case: Case, body: ContractBalanceChanged) -
         case "reversed":
             return "grant-record-reversed", {"sum": format_money_for_message(body.paid), **owed}
         case "restored":
-            return "grant-restored", {}
+            return (
+                ("grant-resumed-after-debt", owed)
+                if Decimal(body.owed or 0) and list_demands(case)
+                else ("grant-restored", {})
+            )
+        case "demanded" if owed and not list_demands(case):  # The demand and its notice are in a successor.
+            return "grant-owed", {"sum": owed["owed"]}
         case "revoked" | "paid" if body.owed and Decimal(body.owed):
             return "grant-owed", {"sum": format_money(body.owed)}
     return None

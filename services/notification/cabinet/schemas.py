@@ -438,6 +438,7 @@ class ApplicationStateResponse(BaseModel):
     messages: list[ApplicantMessageResponse]
     result: CaseOutcomeResponse | None
     contradictions: list[LegalContradictionResponse]
+    has_obligations: bool = Field(False, description="Intake has obligations, demands or voluntary returns to show")
     is_calculated: bool = Field(False, description="The commission service explains its `calculations`")
 
 

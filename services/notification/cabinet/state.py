@@ -46,12 +46,14 @@ from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.disputes.revocation import is_grant_revoked
 from shared.case.events import CaseEvent
 from shared.case.money.carry_out import build_payment_deadline_response_fields
+from shared.case.money.demands import get_sum_given_back, list_demands
 from shared.case.money.payment_details import find_payment_hold_reason
 from shared.case.money.payment_status import (
     calculate_payment_status,
     describe_debt,
 )
 from shared.case.money.recalculations import get_current_benefit
+from shared.case.obligations.reviews import list_reviews
 from shared.case.people.assignees import get_involved_offices_except_provider
 from shared.case.people.representation import get_representative, get_representative_name
 from shared.case.progress import OpenStep
@@ -114,6 +116,7 @@ def build_application_state(case: Case) -> JsonObject:
         "messages": build_display_name_placeholder("messages"),
         "result": build_case_result_json(case),
         "contradictions": build_display_name_placeholder("contradictions"),
+        **({"has_obligations": True} if list_reviews(case) or list_demands(case) or get_sum_given_back(case) else {}),
         **({"is_calculated": True} if case.procedure.is_calculated else {}),
     }
     return {**state, "next_step": describe_next_step(case, state)}

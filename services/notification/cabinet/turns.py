@@ -14,13 +14,20 @@ from shared.case.delivery.requests import (
     find_request_for_corrections,
     find_request_for_documents,
 )
+from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.disputes.reduction import find_open_hearing_on_grant
+from shared.case.disputes.revocation import is_grant_revoked
 from shared.case.disputes.stops import find_stop_for_death
+from shared.case.money.demands import list_standing_demands
 from shared.case.money.payment_details import find_payment_hold_reason
 from shared.case.money.payment_orders import find_latest_news_of_contract_money
 from shared.case.money.payment_status import calculate_payment_status, is_granted_in_kind
 from shared.case.money.recalculations import get_current_benefit
+from shared.case.money.revocable_sum import get_owed_sum
+from shared.case.obligations.grant import collect_grant_facts
+from shared.case.obligations.periods import build_request_to_repay
+from shared.case.obligations.reviews import list_open_reviews
 from shared.contracts.commission import PaymentSentBack
 from shared.contracts.payment_details import PaymentHeld
 from shared.contracts.payment_orders import ContractPaymentReturned
@@ -34,6 +41,8 @@ ApplicantAction = Literal[
     "replace-document",
     "answer-expert",
     "give-account",
+    "repay",
+    "report",
 ]
 
 
@@ -55,6 +64,8 @@ def list_applicant_turns(case: Case) -> list[ApplicantTurn]:
         *_iter_turns_with_time_limit(case),
         *_iter_unanswered_questions(case),
         *_iter_account_requests(case),
+        *_iter_unpaid_demands(case),
+        *_iter_awaited_reports(case),
     ]
 
 
@@ -107,3 +118,23 @@ def _iter_account_requests(case: Case) -> Iterator[ApplicantTurn]:
             or (isinstance(event.body, PaymentHeld) and find_event_prompting_bank_account_request(case, event))
         )
         yield ApplicantTurn("give-account", next(requests, None))
+
+
+def _iter_unpaid_demands(case: Case) -> Iterator[ApplicantTurn]:
+    """Repayments settle the oldest demand first."""
+    demands = [demand for demand in list_standing_demands(case) if demand.is_in_balance and demand.sum]
+    if not demands or is_overpayment_debt_disputed(case) or is_grant_revoked(case):
+        return
+    for index, demand in enumerate(demands, 1):
+        if get_owed_sum(case) > sum(later.sum for later in demands[index:]):
+            request = build_request_to_repay(case, demand)
+            yield ApplicantTurn("repay", request.notice, request.told_due, request.term)
+
+
+def _iter_awaited_reports(case: Case) -> Iterator[ApplicantTurn]:
+    """Before its reminder, a report is the next step only under a contract that is paid."""
+    for review in (one for one in list_open_reviews(case) if one.awaits_report):
+        if request := review.request:
+            yield ApplicantTurn("report", request.notice, request.told_due, request.term)
+        elif not case.procedure.gives and collect_grant_facts(case).paid:
+            yield ApplicantTurn("report", None, review.due)

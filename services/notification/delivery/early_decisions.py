@@ -23,6 +23,8 @@ from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.disputes.reduction import find_reduction_hearing
 from shared.case.disputes.revocation import find_revocation_hearing
 from shared.case.events import CaseEvent
+from shared.case.money.demands import list_standing_demands
+from shared.case.obligations.reviews import find_review
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import CaseClosed
 from shared.contracts.delivery import EarlyDecisionKept, NoticeHandedOver
@@ -65,6 +67,7 @@ def iter_lost_rights(case: Case) -> Iterator[LostRight]:
     if case.is_erased or (ended and ended.outcome == "withdrawn"):
         return
     yield from _iter_rights_lost_after_decision(case)
+    yield from _iter_missed_reports(case)
     if not find_decision_cancelled_event(case):
         yield from _iter_refusals_after_hearing(case)
         yield from _iter_missed_requests(case)
@@ -93,6 +96,16 @@ def _iter_rights_lost_after_decision(case: Case) -> Iterator[LostRight]:
                     yield LostRight(announcement, decision.at, hearing.heard_from)
         for complaint in (one for one in late if one.contested == grievance.contested):
             yield from (LostRight(notice, complaint.received_at, grievance.complain_by) for notice in grievance.notices)
+
+
+def _iter_missed_reports(case: Case) -> Iterator[LostRight]:
+    for demand in list_standing_demands(case):
+        review = find_review(_rewind(case, demand.event), demand.intent.obligation, demand.intent.review)
+        if review and review.awaits_report and (request := review.request):
+            delivery = find_delivery(case, request.notice, request.sent_at)
+            yield LostRight(
+                request.notice, demand.event.at, request.count_from_delivery(delivery) if delivery else None
+            )
 
 
 def _iter_missed_requests(case: Case) -> Iterator[LostRight]:

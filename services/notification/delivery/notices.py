@@ -39,6 +39,9 @@ NoticeKind = Literal[
     "invitation-to-sign",
     "account",
     "benefit-end",
+    "demand-hearing",
+    "demand",
+    "report",
 ]
 KIND_BY_TEMPLATE: Mapping[str, NoticeKind] = {
     "refusal-intended": "refusal-hearing",
@@ -58,6 +61,10 @@ KIND_BY_TEMPLATE: Mapping[str, NoticeKind] = {
     "payment-held": "account",
     "payment-sent-back": "account",
     "grant-payment-returned": "account",
+    "demand-intended": "demand-hearing",
+    "repayment-demanded": "demand",
+    "report-asked": "report",
+    "report-returned": "report",
     "benefit-ends": "benefit-end",
 }
 
@@ -106,7 +113,7 @@ def does_notice_matter(case: Case, notice: Notice) -> bool:
     if find_stop_for_death(case) and not notice.kind.endswith("-hearing"):
         return False
     match notice.kind:
-        case "decision" | "stop" | "reduction" | "revocation":
+        case "decision" | "stop" | "reduction" | "revocation" | "demand":
             contested = {complaint.registered.contested for complaint in list_complaints(case)}
             return any(
                 notice.id in grievance.notices and grievance.contested not in contested

@@ -11,6 +11,7 @@ from services.notification.delivery.notices import Notice
 from shared.case.case import Case
 from shared.case.disputes.complaint_period import find_decision_event
 from shared.case.disputes.complaints import list_complaints
+from shared.case.money.demands import build_demand_paper_path
 from shared.case.money.recalculations import list_signed_recalculations
 from shared.contracts.commission import GrantStopped
 from shared.contracts.conversation import MessagePosted
@@ -31,8 +32,10 @@ def find_paper_url(case: Case, notice: Notice) -> str:
     match notice.kind:
         case "refusal-hearing":
             return f"{issuer}/hearing/paper"
-        case "revocation-hearing" | "reduction-hearing":
+        case "revocation-hearing" | "reduction-hearing" | "demand-hearing":
             return f"{intake}/revocation/announcement/paper"
+        case "demand":
+            return build_demand_paper_path(case, notice.id)
         case "revocation":
             return f"{intake}/revocation/paper"
         case "reduction":

@@ -26,6 +26,7 @@ from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.events import get_event_time_sort_key
 from shared.case.loading import load_case
+from shared.case.money.demands import list_standing_demands
 from shared.case.people.offices import load_office_details
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.intake import ApplicationRefused, PasswordCodeGiven
@@ -154,6 +155,8 @@ def _build_document_links_paragraph(case: Case, language: Language) -> list[str]
         codes |= {kind: code.text for kind, code in hearing.intent.codes.items()}
     if (revocation := find_standing_revocation(case)) and isinstance(revocation.body, GrantRevoked):
         codes |= {kind: code.text for kind, code in revocation.body.codes.items()}
+    for demand in list_standing_demands(case):
+        codes |= {kind: code.text for kind, code in demand.decision.codes.items()}
     base_url = get_public_base_url()
     links = [
         f"{get_display_name_for_code('papers', kind, language)}: {base_url}/papers#{code}"

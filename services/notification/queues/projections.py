@@ -28,6 +28,7 @@ from shared.identity.roles import Role
 from shared.kernel.postgres.pool import DbPoolOrConnection
 from shared.kernel.projections.projection import Projection
 from shared.kernel.store.event_store import EventRow, EventStore
+from shared.procedure.kinds import REVIEW_OBLIGATION_TASK_CODE
 
 QueueSortKey = tuple[datetime, str, str, str]
 FIRST_PAGE_KEY: QueueSortKey = datetime(1, 1, 1, tzinfo=UTC), "", "", ""
@@ -153,6 +154,10 @@ SELECT_DEADLINES_TO_ESCALATE_SQL = (
 SELECT_DUE_REMINDERS_SQL = (
     "select distinct subject from views.queue where remind_at <= $1 and due >= $1 and subject > $2"
     " order by subject limit 200"
+)
+SELECT_DUE_OBLIGATIONS_SQL = (
+    f"select distinct subject from views.queue where remind_at < $1 and step = '{REVIEW_OBLIGATION_TASK_CODE}'"
+    " and subject > $2 order by subject limit 200"
 )
 SELECT_NEWEST_OPEN_CASES_SQL = (
     "select subject, count(*) over () as total from views.queue group by subject"
@@ -353,6 +358,11 @@ async def fetch_missed_deadlines_to_escalate(
 async def fetch_applications_due_for_reminder(store: EventStore, now: datetime, after: str) -> list[str]:
     """Return one page of applications for which a reminder is due."""
     return [row["subject"] for row in await store.pool.fetch(SELECT_DUE_REMINDERS_SQL, now, after)]
+
+
+async def fetch_obligations_due_for_reminder(store: EventStore, now: datetime, after: str) -> list[str]:
+    """A recipient is asked even after the last day, because their time runs from that request."""
+    return [row["subject"] for row in await store.pool.fetch(SELECT_DUE_OBLIGATIONS_SQL, now, after)]
 
 
 async def count_overdue_steps(store: EventStore, now: datetime) -> tuple[int, int]:

@@ -1,13 +1,17 @@
-"""The loop that reminds the responsible role before a deadline, and a recipient before their benefit ends."""
+"""The loop that reminds the responsible role before a deadline, and a recipient of a report or of their benefit's end."""
 
 import asyncio
 from collections.abc import Callable, Iterator
 from datetime import datetime
 
 from services.notification.deadline.benefit_end import find_due_end_reminders
+from services.notification.deadline.obligations import find_due_obligation_reminders
 from services.notification.deadline.reminders import find_due_reminders
 from services.notification.expiring.projections import fetch_recipients_due_for_reminder
-from services.notification.queues.projections import fetch_applications_due_for_reminder
+from services.notification.queues.projections import (
+    fetch_applications_due_for_reminder,
+    fetch_obligations_due_for_reminder,
+)
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.common import CaseFact
@@ -22,6 +26,7 @@ ReminderFinder = Callable[[Case, datetime], Iterator[CaseFact]]
 REMINDER_SOURCES = (
     (fetch_applications_due_for_reminder, find_due_reminders),
     (fetch_recipients_due_for_reminder, find_due_end_reminders),
+    (fetch_obligations_due_for_reminder, find_due_obligation_reminders),
 )
 
 

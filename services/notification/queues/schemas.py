@@ -46,6 +46,7 @@ class WorkQueueTaskResponse(BaseModel):
     If several participants must act in the step, each has their own task. For the deadline of a complaint or of a payment,
     `action`, `step` and `kind` are all `pass_on_complaint`, `answer_complaint`, `resume_benefit` or `carry_out`, and
     the case may have ended. For an announced revocation they are `decide_revocation`, and there is no deadline.
+    A recipient's obligation gives the executor `review_obligation`, and the head `decide_breach`.
     """
 
     application: UUID

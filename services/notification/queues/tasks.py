@@ -22,6 +22,7 @@ from services.notification.deadline.non_step_deadlines import (
     ComplaintOrPaymentDeadline,
     list_complaint_and_payment_deadlines,
 )
+from services.notification.deadline.obligations import find_reminder_time
 from services.notification.deadline.refusal_schedule import (
     build_refusal_hearing_schedule,
     describe_open_hearing,
@@ -34,6 +35,7 @@ from services.notification.deadline.reminders import (
 )
 from services.notification.deadline.rules import load_escalation_rules
 from services.notification.delivery.early_decisions import find_early_decisions
+from services.notification.queues.obligations import iter_obligation_tasks
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.case import Case
 from shared.case.deadlines.limits import (
@@ -55,6 +57,7 @@ from shared.case.people.parties import (
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext
 from shared.contracts.common import CaseFact
+from shared.contracts.demands import DemandIntended
 from shared.contracts.expertise import ExpertsNamed
 from shared.contracts.intake import ExecutorAssigned
 from shared.contracts.notification import ActionEscalated
@@ -92,6 +95,7 @@ def build_task_read_model_rows(subject: str, rows: list[EventRow], context: Proj
         *step_rows,
         *_iter_complaint_and_payment_task_rows(case, recorded),
         *_iter_revocation_task_rows(case, recorded),
+        *_iter_obligation_task_rows(case, recorded),
         *_iter_early_decision_task_rows(case, recorded),
     ]
     return [task | {"digest": _compute_task_digest(task)} for task in tasks]
@@ -300,6 +304,8 @@ def _iter_revocation_task_rows(case: Case, recorded: Mapping[UUID, datetime]) ->
     announcement, texts = hearing.announcement, load_display_names("hearing")
     replies = (event for event in case.events.values() if getattr(event.body, "announcement", None) == announcement.id)
     role, office, title = Role.HEAD, case.registered.provider, texts["decide-revocation"]
+    if isinstance(hearing.intent, DemandIntended):
+        title = texts["decide-demand"]
     if isinstance(hearing, ReductionHearing):
         step = case.get_current_step("determine")
         role, office, title = step.role, case.get_step_office(step), texts["decide-reduction"]
@@ -322,6 +328,22 @@ def _iter_early_decision_task_rows(case: Case, recorded: Mapping[UUID, datetime]
         came = _get_latest_event_recording_time(recorded, records)
         provider = case.registered.provider
         yield _build_undated_task_row(case, REVIEW_EARLY_DECISION_TASK_CODE, Role.HEAD, provider, came, shown)
+
+
+def _iter_obligation_task_rows(case: Case, recorded: Mapping[UUID, datetime]) -> Iterator[dict[str, object]]:
+    for task in iter_obligation_tasks(case):
+        review = task.review
+        title = load_display_names("obligations")[task.title].model_dump()
+        shown = {
+            **dict.fromkeys(("title", "step_title"), title),
+            "why": [review.obligation.title.text_by_language],
+            "paragraph": review.obligation.paragraph,
+            "due": task.due and case.format_local_time(task.due),
+        }
+        came = _get_latest_event_recording_time(recorded, review.events)
+        row = _build_undated_task_row(case, task.code, task.role, case.registered.provider, came, shown)
+        dates = dict.fromkeys(("due", "first", "earliest"), task.due) if task.due else {}
+        yield {**row, **dates, "part": review.id, "remind_at": find_reminder_time(review)}
 
 
 def _build_undated_task_row(

@@ -22,6 +22,7 @@ from services.portal.cases.conversation import (
 from services.portal.cases.delivery.pages import fetch_deliveries
 from services.portal.cases.documents import fetch_case_documents
 from services.portal.cases.examination import fetch_case_expertise
+from services.portal.cases.obligations import fetch_obligations
 from services.portal.cases.person import fetch_applicant_and_office
 from services.portal.cases.state import CaseState, fetch_case_commands, fetch_case_state
 from services.portal.disputes.complaint import fetch_complaints
@@ -95,6 +96,7 @@ class _CaseView:
             "verdict": self._fetch_commission_verdict(state),
             "calculations": fetch_calculations(visit, application, state),
             "review": fetch_benefit_review(visit, application, is_reviewable=is_reviewable),
+            "obligations": fetch_obligations(visit, application, state),
             "contract": self._fetch_signed_contract(state),
             "granting": self._fetch_list_granting_progress(state),
         }
@@ -204,6 +206,7 @@ async def _prepare_command_sections(
         "mine": by_section["task"],
         "hearing_commands": by_section["hearing"],
         "delivery_commands": by_section["delivery"],
+        "obligation_commands": by_section["obligation"],
         "review_commands": by_section["review"],
         "complaints": await fetch_complaints(visit, application, by_section["complaint"]),
         "money": {"found": money, "commands": by_section["contract-money"]},

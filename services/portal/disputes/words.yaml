@@ -74,6 +74,27 @@ revocation-schedule-over:
   ru: "Срок возражений прошёл: решение можно принять сейчас."
   en: "The time to object has passed: the decision can be made now."
 revocation-open-document: {kk: "Шешімді ашу", ru: "Открыть решение", en: "Open the decision"}
+demand-hearing: {kk: "Талап қою алдындағы тыңдау", ru: "Заслушивание перед требованием", en: "The hearing before a demand"}
+demand-we-intend: {kk: "Сізге талап қоюды жоспарлап отырмыз", ru: "Мы намерены предъявить вам требование", en: "We intend to make a demand"}
+demand-state-open: {kk: "Талап туралы хабарланды.", ru: "Объявлено о требовании.", en: "A demand is announced."}
+demand-state-refused: {kk: "Тыңдаудан кейін талап қойылды.", ru: "После заслушивания предъявлено требование.", en: "The demand was made after the hearing."}
+demand-from: {kk: "Шешім қабылдауға болатын уақыт", ru: "Решение возможно с", en: "Decision possible from"}
+demand-debt: {kk: "Талап сомасы", ru: "Сумма требования", en: "The sum of the demand"}
+demand-stop: {kk: "Көмек тоқтатылатын күн", ru: "Помощь прекращается с", en: "The benefit stops from"}
+demand-stop-warning:
+  kk: "Тоқтатылған айлар үшін төленгенді де қайтаруға тура келеді."
+  ru: "Выплаченное за прекращённые месяцы тоже придётся вернуть."
+  en: "What was paid for the stopped months would have to be returned too."
+demand-of: {kk: "Талап, {0}", ru: "Требование от {0}", en: "The demand of {0}"}
+demand-repay-by: {kk: "Қайтарудың соңғы күні", ru: "Последний день возврата", en: "Last day to return it"}
+demand-cancelled: {kk: "Күші жойылды", ru: "Отменено", en: "Cancelled"}
+demand-to-lift:
+  kk: "Талаптың күші жойылды, бірақ мекеме оны әлі есептен алған жоқ. Ол бойынша берешек талап етілмейді."
+  ru: "Требование отменено, но учреждение ещё не сняло его с учёта. Долг по нему не требуют."
+  en: "The demand is cancelled, but the office has yet to take it out of the balance. Its debt is not collected."
+obligation-number: {kk: "{0} / {1}", ru: "{0} из {1}", en: "{0} of {1}"}
+obligation-due: {kk: "Соңғы мерзімі:", ru: "Последний срок:", en: "Deadline:"}
+obligation-repay: {kk: "Есеп бойынша қайтарылатын сома:", ru: "К возврату по расчёту:", en: "To return by the calculation:"}
 revocation-quashed: {kk: "Шағым қанағаттандырылып, күшін жою туралы шешім алынып тасталды.", ru: "Жалоба удовлетворена, решение об отмене снято.", en: "A satisfied complaint has undone the cancellation."}
 hearing-announced: {kk: "Алдын ала шешім", ru: "Предварительное решение", en: "Announced"}
 hearing-delivered: {kk: "Табыс етілді", ru: "Вручено", en: "Delivered"}
@@ -222,7 +243,7 @@ anew-earlier-case: {kk: "Бұрынғы іс: №\u00a0{}", ru: "Прежнее 
 benefit-replaced: {kk: "Жаңа шешіммен ауыстырылды", ru: "Заменено новым решением", en: "Replaced by a new decision"}
 paper-cancelled: {kk: "Құжат түпнұсқа, бірақ ондағы шешімнің күші жойылған: {}.", ru: "Документ подлинный, но решение в нём отменено ({}).", en: "The document is genuine, but its decision was cancelled on {}."}
 paper-revoked: {kk: "Құжат түпнұсқа, бірақ ол бойынша берілгеннің күші жойылған.", ru: "Документ подлинный, но назначенное по нему отменено.", en: "The document is genuine, but its grant was cancelled."}
-paper-quashed: {kk: "Құжат түпнұсқа, бірақ ондағы шешім шағым бойынша алынып тасталған.", ru: "Документ подлинный, но решение в нём отменено по жалобе.", en: "The document is genuine, but a complaint has undone its decision."}
+paper-quashed: {kk: "Құжат түпнұсқа, бірақ ондағы шешім шағым бойынша алынып тасталған.", ru: "Документ подлинный, но решение в нём отменено по жалобе.", en: "The document is genuine, but its decision has been undone."}
 paper-replaced-by: {kk: "Оны №\u00a0{} істегі шешім ауыстырады. Құжаттың өзі өзгертілмейді.", ru: "Его заменяет решение по делу №\u00a0{}. Сам документ не изменяется.", en: "The decision in the case {} replaces it. The document itself does not change."}
 anew-added-sum: {kk: "жаңа шешім {} қосты", ru: "новое решение добавило {}", en: "the new decision added {}"}
 revocation-debt: {kk: "Осы хабарламаға дейін жіберілгеннен қайтарылатын ең көп сома", ru: "Из отправленного до этого сообщения придётся вернуть не более", en: "The most to repay of what was sent before this announcement"}

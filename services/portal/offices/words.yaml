@@ -94,6 +94,7 @@ complaints-about-decision: {kk: "Шешімге", ru: "На решение", en:
 complaints-about-stop: {kk: "Көмектің тоқтатылуына", ru: "На прекращение помощи", en: "A stopped benefit"}
 complaints-about-reduction: {kk: "Көмектің азайтылуына", ru: "На уменьшение помощи", en: "A reduced benefit"}
 complaints-about-revocation: {kk: "Берілгеннің күшін жоюға", ru: "На отмену назначенного", en: "A cancelled grant"}
+complaints-about-demand: {kk: "Талапқа", ru: "На требование", en: "A demand"}
 complaints-about-silence: {kk: "Шешімнің кешігуіне", ru: "На отсутствие решения", en: "No decision in time"}
 complaints-filed-late: {kk: "Мерзімнен кейін берілген", ru: "Подана позже срока", en: "Filed late"}
 complaints-passed-on: {kk: "Жоғары тұрған органда", ru: "В вышестоящем органе", en: "With the higher body"}

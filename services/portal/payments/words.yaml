@@ -244,6 +244,7 @@ contract-entry-paid: {kk: "Төлем жазылды: {0}", ru: "Записан�
 contract-entry-returned: {kk: "Банктің қайтаруы жазылды: {0}", ru: "Записан возврат банком: {0}", en: "Recorded as returned: {0}"}
 contract-entry-written-off: {kk: "Борыш есептен шығарылды: {0}", ru: "Долг списан: {0}", en: "Debt written off: {0}"}
 contract-entry-repaid: {kk: "Алушы қайтарды: {0}", ru: "Получатель вернул: {0}", en: "Repaid by the payee: {0}"}
+contract-entry-given-back: {kk: "Ерікті түрде қайтарылды: {0}", ru: "Возвращено добровольно: {0}", en: "Returned voluntarily: {0}"}
 contract-entry-reversed: {kk: "Күші жойылды", ru: "Отменена", en: "Reversed"}
 order-of-list: {kk: "Тізім бойынша төлемдер", ru: "Выплаты по списку", en: "Payments to the list"}
 order-state: {kk: "Төлемдердің жағдайы", ru: "Состояние выплат", en: "State of the payments"}

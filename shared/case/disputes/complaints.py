@@ -9,6 +9,7 @@ from shared.calendar.calendar import Calendar
 from shared.calendar.deadline import CalculatedDeadline, compute_deadline
 from shared.case.case import Case, decode_deadline_reasons
 from shared.case.disputes.stops import get_stop_id
+from shared.case.money.demands import find_demand, list_demands_to_lift
 from shared.case.money.reductions import Reduction, iter_reductions
 from shared.case.successors import find_decision_cancelled_event, find_grant_replaced_event
 from shared.contracts.commission import GrantStopped
@@ -22,6 +23,7 @@ from shared.contracts.complaints import (
     ComplaintRegistered,
     ComplaintSubject,
 )
+from shared.contracts.demands import DemandApplied, DemandIntended, DemandWithdrawn, RepaymentDemanded
 from shared.contracts.money import BenefitEvent, GrantResumed
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.revocations import GrantRevoked
@@ -31,7 +33,7 @@ from shared.texts.languages import LANGUAGES, Language
 from shared.texts.texts import get_display_name_for_code, load_display_names
 
 ComplaintState = Literal["registered", "passed-on", "decided"]
-ADVERSE_DECISIONS: tuple[ComplaintSubject, ...] = ("stop", "reduction", "revocation")
+ADVERSE_DECISIONS: tuple[ComplaintSubject, ...] = ("stop", "reduction", "revocation", "demand")
 """The decisions that take from a grant, and so can cause a debt."""
 COMPLAINT_EVENT_TYPES = (
     ComplaintRegistered,
@@ -46,6 +48,10 @@ DEBT_DISPUTE_EVENT_TYPES = (
     GrantRevoked,
     ContractBalanceChanged,
     BenefitEvent,
+    DemandIntended,
+    RepaymentDemanded,
+    DemandWithdrawn,
+    DemandApplied,
 )
 """The event types that `is_overpayment_debt_disputed` and `is_benefit_resumption_awaited` read."""
 
@@ -161,6 +167,8 @@ def find_complaint(case: Case, complaint: UUID) -> CaseComplaint | None:
 def describe_complaint_subject(case: Case, complaint: CaseComplaint, language: Language) -> str:
     reduction = next((one for one in iter_reductions(case) if one.id == complaint.registered.contested), None)
     title = get_display_name_for_code("complaints", f"about-{complaint.about}", language)
+    if demand := find_demand(case, complaint.registered.contested):
+        return f"{title} ({demand.describe(case, language)})"
     return f"{title} ({reduction.describe(language)})" if reduction else title
 
 
@@ -198,8 +206,11 @@ def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether a complaint against stopping a benefit was upheld, but the benefit has not been resumed yet.
 
     Return False while a different stop is in force. A revocation only postpones the resumption until it is undone.
-    A complaint against a revocation or a reduction counts too.
+    A complaint against a revocation, a reduction or a demand counts too.
     """
+    if complaint.about == "demand":
+        demand = find_demand(case, complaint.registered.contested)
+        return complaint.outcome == "cancelled" and demand is not None and demand.awaits_lifting
     if complaint.about == "reduction":
         quashed = list_reductions_to_undo(case) if complaint.outcome == "cancelled" else []
         return any(reduction.id == complaint.registered.contested for reduction in quashed)
@@ -276,10 +287,12 @@ def is_overpayment_debt_disputed(case: Case) -> bool:
 
     A complaint against a stop, a reduction or a revocation makes the debt disputed. That lasts while the complaint is open
     and, if it succeeds, until that decision has been undone (Administrative Procedural and Process-Related Code, article
-    96). The complaint may be in another case of the application.
+    96). The complaint may be in another case of the application. A demand counts too, also while its withdrawal waits.
     """
     elsewhere = case.get_latest_event(DebtDisputeChanged)
-    return bool(list_complaints_that_suspend_debt(case) or (elsewhere and elsewhere.is_disputed))
+    return bool(
+        list_complaints_that_suspend_debt(case) or list_demands_to_lift(case) or (elsewhere and elsewhere.is_disputed)
+    )
 
 
 def list_complaints_that_suspend_debt(case: Case) -> list[CaseComplaint]:

@@ -20,10 +20,14 @@ from shared.case.disputes.complaints import is_money_revoked, list_reductions_to
 from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.disputes.stops import find_active_decision_to_stop_benefit, get_stop_id
 from shared.case.events import CaseEvent
+from shared.case.money.demands import list_standing_demands
 from shared.case.money.reductions import list_standing_reductions
 from shared.case.successors import find_decision_cancelled_event, find_grant_replaced_event
 from shared.contracts.commission import GrantStopped
 from shared.contracts.complaints import ComplaintSubject
+
+REPEATABLE_DECISIONS: tuple[ComplaintSubject, ...] = ("reduction", "demand")
+"""Several of these can stand in one case, so a complaint names the one that it contests."""
 
 
 class Grievance(NamedTuple):
@@ -43,11 +47,11 @@ def identify_matter(case: Case, about: ComplaintSubject, contested: UUID | None)
     event = case.events.get(contested) if contested else None
     if event and isinstance(event.body, GrantStopped):
         return get_stop_id(event.body)
-    return contested if contested and about == "reduction" else about
+    return contested if contested and about in REPEATABLE_DECISIONS else about
 
 
 def list_contestable_decisions(case: Case, *, from_delivery: bool = False) -> list[Grievance]:
-    """Return the decisions that the applicant can complain against now: a stop, reductions (newest first) and the decision.
+    """Return the decisions that the applicant can complain against now: demands, a stop, reductions and the decision.
 
     Each is included only if it is in force and its notice was sent. A revocation stands in for all. With `from_delivery`,
     a deadline is counted from the notice's delivery, and there is none before.
@@ -71,6 +75,9 @@ def _iter_decisions_with_notices(
     if revoked := find_standing_revocation(case):
         yield "revocation", revoked.id, ContestableDecision(revoked.at, revoked.at, explains_complaint=True), [revoked]
         return
+    for demand in reversed(list_standing_demands(case)):
+        demanded = ContestableDecision(demand.event.at, demand.event.at, explains_complaint=True)
+        yield "demand", demand.id, demanded, [demand.event]
     if (
         (stopped := find_active_decision_to_stop_benefit(case))
         and (stop := find_contestable_decision_to_stop_benefit(case))

@@ -17,6 +17,7 @@ from shared.case.loading import load_case
 from shared.case.money.payment_status import get_granted_benefit
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import ContractSigned
+from shared.contracts.demands import RepaymentDemanded
 from shared.contracts.hearing import ApplicantObjected, HearingWaived, ObjectionAnswer
 from shared.contracts.recalculations import ReductionIntended
 from shared.contracts.revocations import GrantRevoked, RevocationDropped, RevocationIntended, RevocationNoticeDelivered
@@ -42,7 +43,7 @@ class GrantHearing(AnyHearing):
 
 @dataclass(frozen=True, slots=True)
 class RevocationHearing(GrantHearing):
-    """The hearing before a revocation. Its state is `refused` once the grant is revoked, and `granted` if it was kept."""
+    """The hearing before a revocation or a demand. Its state is `refused` once that is made, and `granted` if it was dropped."""
 
     intent: RevocationIntended
 
@@ -93,16 +94,14 @@ async def is_revoked_in_chain(work: UnitOfWork, case: Case) -> bool:
 
 
 def find_revocation_hearing(case: Case) -> RevocationHearing | None:
-    """Return the hearing on the latest intended revocation, or None if none was announced."""
+    """Return the hearing on the latest intended revocation or demand, or None if none was announced."""
     intents = [(e, e.body) for e in case.events.values() if isinstance(e.body, RevocationIntended)]
     if not intents:
         return None
     announcement, intent = max(intents, key=lambda pair: pair[0].version)
-    revoked = next(
-        (e.body for e in list_revocations(case) if getattr(e.body, "announcement", 0) == announcement.id), None
-    )
+    decisions = (e.body for e in case.events.values() if isinstance(e.body, GrantRevoked | RepaymentDemanded))
+    answers = next((decision.answers for decision in decisions if decision.announcement == announcement.id), None)
     state: HearingState = "open" if has_revocable_grant(case) and not find_decision_cancelled_event(case) else "lapsed"
-    answers = revoked.answers if isinstance(revoked, GrantRevoked) else None
     return RevocationHearing(
         intent=intent, **collect_replies_to_announcement(case, announcement, intent, state, answers)
     )

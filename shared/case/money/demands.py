@@ -1,11 +1,13 @@
 """The head's demands in a case, and what the recipient has returned without one."""
 
 from dataclasses import dataclass
+from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
 from shared.case.case import Case
 from shared.case.events import CaseEvent
+from shared.case.money.recalculations import get_current_benefit
 from shared.contracts.complaints import ComplaintDecided, ComplaintRegistered
 from shared.contracts.demands import DemandApplied, DemandIntended, DemandWithdrawn, RepaymentDemanded
 from shared.contracts.money import BenefitEvent
@@ -64,8 +66,23 @@ def list_standing_demands(case: Case) -> list[Demand]:
     return [demand for demand in list_demands(case) if demand.cancellation is None]
 
 
+def list_demands_to_lift(case: Case) -> list[Demand]:
+    return [demand for demand in list_demands(case) if demand.awaits_lifting]
+
+
 def find_demand(case: Case, demand: UUID | None) -> Demand | None:
     return next((one for one in list_demands(case) if one.id == demand), None)
+
+
+def find_first_stopped_day(case: Case, intent: DemandIntended) -> date | None:
+    """Payments stop for the whole month of the breach, and a right from its day."""
+    gives = get_current_benefit(case) or case.registered.held
+    since = intent.stop_since
+    return since if since is None or (gives and gives.last) else since.replace(day=1)
+
+
+def build_demand_paper_path(case: Case, demand: UUID) -> str:
+    return f"/api/intake/v1/applications/{case.subject}/demands/{demand}/paper"
 
 
 def get_sum_given_back(case: Case) -> Decimal:

@@ -1,4 +1,4 @@
-"""Adds up what the revocation of a grant would claim back. Earlier releases published only the movements, not their total."""
+"""Adds up what a revocation or a demand can claim back. Earlier releases published only the movements, not their total."""
 
 from collections.abc import Iterable
 from decimal import Decimal
@@ -9,7 +9,7 @@ from shared.case.money.payment_status import calculate_payment_status, get_grant
 from shared.case.takeover import get_old_grant
 from shared.contracts.commission import PaymentMade, PaymentSentBack
 from shared.contracts.money import PaymentReturnCancelled, PaymentWithheld
-from shared.contracts.payment_orders import ContractBalanceChanged, ContractPaymentReturned
+from shared.contracts.payment_orders import ContractBalanceChanged, ContractPaymentReturned, PaymentConfirmed
 
 ZERO = Decimal(0)
 
@@ -18,6 +18,29 @@ def calculate_revocable_sum(chain: Iterable[Case]) -> Decimal:
     """Return what was sent in these cases, and is neither back nor forgiven. It includes orders without an outcome."""
     kept = (_add_up_benefit(case) if case.procedure.gives else _add_up_contract(case) for case in chain)
     return max(sum(kept, ZERO), ZERO)
+
+
+def calculate_kept_sum(chain: Iterable[Case]) -> Decimal:
+    """Return what was paid in these cases, and is neither back, owed nor forgiven. A contract's order must have an outcome."""
+    return max(sum((_add_up_paid(case) - get_owed_sum(case) for case in chain), ZERO), ZERO)
+
+
+def get_owed_sum(case: Case) -> Decimal:
+    if gives := get_granted_benefit(case):
+        return Decimal(calculate_payment_status(case, gives).owed or 0)
+    balance = case.get_latest_event(ContractBalanceChanged)
+    return Decimal(balance.owed or 0) if balance else ZERO
+
+
+def _add_up_paid(case: Case) -> Decimal:
+    if case.procedure.gives:
+        return _add_up_benefit(case)
+    match find_latest_news_of_contract_money(case):
+        case ContractBalanceChanged(paid=paid, repaid=repaid, written_off=written_off):
+            return max(Decimal(paid) - Decimal(repaid) - Decimal(written_off or 0), ZERO)
+        case PaymentConfirmed(sum=amount):
+            return Decimal(amount)
+    return ZERO
 
 
 def _add_up_benefit(case: Case) -> Decimal:

@@ -4,14 +4,14 @@ from collections.abc import Mapping
 from datetime import date
 from fractions import Fraction
 
-from shared.case.answers import collect_case_answers
+from shared.case.answers import collect_case_answers, list_household_row_names
 from shared.case.case import Case
 from shared.case.disputes.revocation import find_standing_revocation, has_revocable_grant
 from shared.case.disputes.stops import find_stop_for_death
 from shared.case.money.granted_sum import get_granted_sum, has_ended_with_grant
 from shared.case.money.payment_orders import find_payment_order_of_case
 from shared.case.money.payment_status import calculate_payment_status, get_granted_benefit, list_uncancelled_returns
-from shared.case.money.recalculations import list_calculations_in_force
+from shared.case.money.recalculations import find_household_of_month, list_calculations_in_force
 from shared.case.successors import find_decision_cancelled_event, find_last_decision
 from shared.case.takeover import has_taken_over_grant
 from shared.contracts.commission import ApplicationDetermined, ContractSigned, PaymentMade
@@ -34,6 +34,12 @@ def collect_answers_of_grant(case: Case) -> dict[str, str]:
     """Return the answers of a benefit's last period, or else those of the case."""
     calculations = list(list_calculations_in_force(case).values())
     return dict(calculations[-1].answers) if calculations else collect_case_answers(case, {})
+
+
+def list_names_of_grant(case: Case) -> list[str]:
+    """Return the names of the household's rows in those answers."""
+    members = find_household_of_month(case, date.max)
+    return [list_household_row_names(case)[0], *(member.name.text or "–" for member in members)]
 
 
 def create_obligation_calculator(

@@ -68,6 +68,11 @@ class ObligationReview:
     is_settled: bool = False
 
     @property
+    def id(self) -> str:
+        """It appears in URLs, so it has the obligation's place in the act instead of its code."""
+        return f"{self.case.procedure.obligations.index(self.obligation) + 1}-{self.number}"
+
+    @property
     def state(self) -> ReviewState:
         if self.is_settled:
             return "settled"
@@ -102,6 +107,11 @@ class ObligationReview:
         """Whether the recipient has been told that the present deadline has passed."""
         reminders = (event.body for event in self.events if isinstance(event.body, ObligationReminded))
         return self.awaits_report and any(one.is_overdue and one.due == self.due for one in reminders)
+
+    def is_overdue(self, now: datetime) -> bool:
+        """A recipient who has not been asked yet is never late."""
+        due = self.due
+        return self.awaits_report and self.asked is not None and due is not None and due < now
 
     def calculate_deadline(self, asked_at: datetime | None = None) -> datetime | None:
         """A day off moves to the next working day, and a late request still leaves time to report."""
@@ -140,7 +150,8 @@ def list_reviews(case: Case) -> list[ObligationReview]:
         demands = [one for one in list_standing_demands(case) if one.intent.obligation == obligation.code]
         covered = sum((demand.sum for demand in demands), Decimal(0))
         for review in _iter_reviews(case, calculator, obligation):
-            if review.verdict and (repay := Decimal(review.verdict.repay or 0)):
+            if review.verdict and review.verdict.repay:
+                repay = Decimal(review.verdict.repay)
                 counted = min(given_back, max(repay - covered, Decimal(0)))
                 given_back -= counted
                 covered += counted
@@ -166,6 +177,11 @@ def list_last_days(case: Case) -> list[tuple[Obligation, date | None]]:
     """Return the obligations that apply, even before the contract is signed. A day that is not known yet is None."""
     calculator = create_obligation_calculator(case, collect_answers_of_grant(case))
     return [(one, _find_last_day(calculator, one)) for one in list_applying_obligations(calculator)]
+
+
+def list_report_file_digests(case: Case) -> list[str]:
+    reports = (event.body for event in case.events.values() if isinstance(event.body, ObligationReported))
+    return [digest for report in reports for digest in report.scans]
 
 
 def _find_last_day(calculator: Calculator, obligation: Obligation) -> date | None:

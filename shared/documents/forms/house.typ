@@ -167,6 +167,18 @@
 #let columns-of(..captions) = table.header(..captions.pos().map(c => strong(both(..c))))
 #let values(..rows, width: 52mm) = table(columns: (width, 1fr), align: left, ..rows.pos().map(r => (r.at(0), strong(r.at(1)))).flatten())
 #let numbered(rows) = rows.enumerate(start: 1).map(((n, row)) => (str(n), ..row)).flatten()
+// What a demand takes. `due` is its row for the deadline, once the demand is made.
+#let demanded(terms, ..due) = {
+  set par(justify: false)
+  values(
+    ..(if "obligation" in terms { ((both([Міндеттеме], [Обязательство]), pair(terms.obligation)),) }),
+    ..(if "paragraph" in terms { ((both([Негізі], [Основание]), pair(terms.paragraph)),) }),
+    ..(if "sum" in terms { ((both([Қайтарылатын сома, теңге], [Сумма к возврату, тенге]), terms.sum), ..due.pos()) }),
+    ..(if "stop_since" in terms { ((both([Көмек тоқтатылатын күн], [Помощь прекращается с]), terms.stop_since),) }))
+  if "stop_since" in terms {
+    block(both([Тоқтатылған айлар үшін төленгені де қайтарылуға тиіс.], [Выплаченное за прекращённые месяцы также подлежит возврату.]))
+  }
+}
 
 // Answers to typed fields: single answers as a list, and rows as tables. `typed` has the same answers in each language.
 #let typed-answers(typed) = {

@@ -9,7 +9,7 @@ commands:
     done: {kk: "Шағымыңыз тіркелді", ru: "Ваша жалоба принята", en: "Your complaint is received"}
     fields:
       about: &about {title: {kk: "Шағым не туралы", ru: "На что жалоба", en: "What the complaint is about"}}
-      reduction: &reduction {title: {kk: "Шағым азайту туралы болса, қайсысы", ru: "Если на уменьшение, то на какое", en: "If it is about a reduction, which one"}}
+      reduction: &reduction {title: {kk: "Шағым азайту немесе талап туралы болса, қайсысы", ru: "Если на уменьшение или требование, то на какое", en: "If it is about a reduction or a demand, which one"}}
       text:
         title: {kk: "Немен келіспейсіз?", ru: "С чем вы не согласны?", en: "What do you disagree with?"}
         hint:

@@ -37,14 +37,14 @@ problems:
     detail: {kk: "Шағымның нөмірі – {number}.", ru: "Номер жалобы – {number}.", en: "The complaint's number is {number}."}
     fix: {kk: "Шағым бойынша шешімді және оның орындалуын күтіңіз.", ru: "Дождитесь решения по жалобе и его исполнения.", en: "Wait until the complaint is decided and the decision is carried out."}
   revocation-already-announced:
-    title: {kk: "Күшін жою туралы хабарланып қойған", ru: "Об отмене уже объявлено", en: "The cancellation is already announced"}
+    title: {kk: "Күшін жою немесе талап туралы хабарланып қойған", ru: "Об отмене или требовании уже объявлено", en: "A cancellation or a demand is already announced"}
     fix: {kk: "Істі қайта ашыңыз.", ru: "Откройте дело заново.", en: "Open the case again."}
   revocation-not-announced:
     title: {kk: "Күшін жою туралы хабарланбаған", ru: "Об отмене не объявлено", en: "No cancellation is announced"}
     fix: {kk: "Өтініш беруші қарсылық білдіре алуы үшін алдымен хабарлаңыз.", ru: "Сначала объявите об отмене, чтобы заявитель мог возразить.", en: "Announce it first, so that the applicant can object."}
   revocation-not-heard-yet:
     title: {kk: "Өтініш беруші әлі тыңдалған жоқ", ru: "Заявитель ещё не заслушан", en: "The applicant has not been heard yet"}
-    detail: {kk: "Күшін жоюға болатын уақыт: {revoke_from}.", ru: "Отмена возможна с {revoke_from}.", en: "The cancellation is possible from {revoke_from}."}
+    detail: {kk: "Шешім қабылдауға болатын уақыт: {revoke_from}.", ru: "Решение возможно с {revoke_from}.", en: "The decision is possible from {revoke_from}."}
     fix: {kk: "Осы уақытты немесе тыңдаудан бас тартуды күтіңіз.", ru: "Дождитесь этого времени или отказа от заслушивания.", en: "Wait until then, or until the applicant waives the hearing."}
   grant-is-revoked:
     title: {kk: "Басшы берілгеннің күшін жойған", ru: "Руководитель отменил назначенное", en: "The head has cancelled the grant"}

@@ -67,3 +67,7 @@ waiting:
   kk: "{sum} теңге үстеме екінші қызметкердің растауын күтуде."
   ru: "Прибавка {sum} тенге ждёт подтверждения второго сотрудника."
   en: "A raise of {sum} tenge waits for a second official's confirmation."
+forfeited:
+  kk: "Талап немесе ерікті қайтару бойынша {sum} теңгеге азайды."
+  ru: "Уменьшено на {sum} тенге по требованию или добровольному возврату."
+  en: "A demand or a voluntary return has taken {sum} tenge off."

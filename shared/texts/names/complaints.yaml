@@ -8,6 +8,9 @@ reduction:
   ru: "решение от {day}; первый месяц – {month}; новая общая сумма – {total:money} тенге"
   en: "decided on {day}, from {month}, with a new total of {total:money} tenge"
 about-revocation: {kk: "Берілгеннің күшін жою", ru: "Отмена назначенного", en: "The cancellation of the grant"}
+about-demand: {kk: "Алушыға қойылған талап", ru: "Требование к получателю", en: "The demand on the recipient"}
+demand: {kk: "{day} талабы, {total:money} теңге", ru: "требование от {day} на {total:money} тенге", en: "the demand of {day} for {total:money} tenge"}
+demand-without-sum: {kk: "{day} талабы", ru: "требование от {day}", en: "the demand of {day}"}
 about-silence: {kk: Жауаптың мерзімінде берілмеуі, ru: Отсутствие ответа в срок, en: No answer within the time limit}
 cancelled: {kk: Шағым қанағаттандырылды, ru: Жалоба удовлетворена, en: The complaint was satisfied}
 dismissed: {kk: Шағым қанағаттандырылмады, ru: Жалоба не удовлетворена, en: The complaint was dismissed}
@@ -34,6 +37,10 @@ after-cancelled-revocation:
   kk: "Күшін жою туралы шешім алынып тасталды. Мекеме берілгенді қалпына келтіруге міндетті, осы шешім бойынша ештеңе қайтарудың қажеті жоқ. Қол қойылмаған шарт жабылған болса, өтініш жаңа істе қаралады және сома азаймайды."
   ru: "Решение об отмене снято. Учреждение обязано восстановить назначенное, возвращать из-за этой отмены ничего не нужно. Если неподписанный договор был закрыт, заявление рассмотрят в новом деле, и сумма не уменьшится."
   en: "The cancellation is undone. The office must restore the grant, and you do not have to repay anything because of the cancellation. If an unsigned contract was closed, a new case grants at least the same sum."
+after-cancelled-demand:
+  kk: "Талаптың күші жойылды. Ол бойынша ештеңе қайтарудың қажеті жоқ, ал артық қайтарылғанды мекеме қайта төлеуге міндетті."
+  ru: "Требование отменено. Возвращать по нему ничего не нужно, а излишне возвращённое учреждение обязано выплатить обратно."
+  en: "The demand is cancelled. You do not have to repay anything because of it, and the office must refund what you repaid in excess."
 after-cancelled-silence:
   kk: Жауаптың кешіккені танылды. Шешім әлі шықпаса, мекеме оны шығаруға міндетті. Қайта жүгінудің қажеті жоқ.
   ru: Задержка ответа признана. Если решения ещё нет, учреждение обязано его принять. Обращаться заново не нужно.
@@ -71,6 +78,10 @@ effect-on-revocation:
   kk: "Берілгені қалпына келтіріледі, берешек жойылады. Шарт жабылған болса, жаңа іс тіркеледі."
   ru: "Назначенное восстановится, а долг будет снят. Если договор был закрыт, будет зарегистрировано новое дело."
   en: "The grant is restored, and the debt goes. If its contract was closed, a new case is registered."
+effect-on-demand:
+  kk: "Талап бойынша берешек жойылады, ол бойынша қайтарылғаны алушыға қайта төленеді."
+  ru: "Долг по требованию будет снят, а возвращённое по нему выплатят получателю обратно."
+  en: "The debt from the demand goes, and what was repaid for it is due to the recipient again."
 effect-on-silence:
   kk: Мекеме кешіккенін мойындайды. Іс жалғаса береді, ол бойынша шешім бөлек шығарылады.
   ru: Учреждение признаёт задержку. Дело продолжается, решение по нему принимается отдельно.

@@ -19,6 +19,8 @@ contract-write-off: {kk: "Грант бойынша борышты есепте�
 contract-repayment: {kk: "Алушының грантты қайтаруы", ru: "Возврат гранта получателем", en: "A repayment of a grant"}
 contract-reversal: {kk: "Шарт бойынша жазбаның күшін жою", ru: "Отмена записи по договору", en: "The reversal of an entry under a contract"}
 contract-restoration: {kk: "Күші жойылған грантты қалпына келтіру", ru: "Восстановление отменённого гранта", en: "The restoration of a cancelled grant"}
+demand-lifting: {kk: "Күші жойылған талапты есептен алу", ru: "Снятие отменённого требования с учёта", en: "Lifting a cancelled demand"}
+voluntary-return: {kk: "Ерікті қайтару", ru: "Добровольный возврат", en: "A voluntary return"}
 departure: {kk: "Есептен ауытқып тағайындау", ru: "Назначение с отступлением от расчёта", en: "A grant that departs from its calculation"}
 raise: {kk: "Төлемді арттыратын қайта есептеу", ru: "Перерасчёт, увеличивающий выплату", en: "A recalculation that raises a payment"}
 write-off: {kk: "Борышты есептен шығару", ru: "Списание долга", en: "Writing off a debt"}

@@ -7,6 +7,7 @@ file: {kk: "Тыңдау материалы, {number}-файл", ru: "Матер
 replaced: {kk: "{day}, ауыстырылған", ru: "{day}, заменено", en: "{day}, replaced"}
 decide-reduction: {kk: "Көмекті азайту туралы шешім", ru: "Решение об уменьшении помощи", en: "Deciding whether to reduce the benefit"}
 decide-revocation: {kk: "Берілгеннің күшін жою туралы шешім", ru: "Решение об отмене назначенного", en: "Deciding whether to cancel the grant"}
+decide-demand: {kk: "Хабарланған талап бойынша шешім", ru: "Решение по объявленному требованию", en: "Deciding on the announced demand"}
 payments-go-on: {kk: "Шешімге дейін төлемдер жалғасады.", ru: "До решения выплаты продолжаются.", en: "Payments go on until the decision."}
 our-answer:
   kk: "Қарсылығыңызға ({day}) жауабымыз: {answer}"

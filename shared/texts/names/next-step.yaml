@@ -35,12 +35,18 @@ give-account-how:
   kk: Мекемеге келіп, шотыңызды хабарлаңыз немесе растаңыз.
   ru: Обратитесь в учреждение, чтобы указать или подтвердить счёт.
   en: Contact the office to give or confirm your account.
+repay: {kk: "Талап етілген соманы қайтарыңыз", ru: "Верните потребованную сумму", en: "Return the demanded sum"}
+repay-how: {kk: "Аудару деректемелерін мекемеден біліңіз.", ru: "Реквизиты для перевода узнайте в учреждении.", en: "Ask the office for the account to pay into."}
+report: {kk: "Есеп тапсырыңыз", ru: "Сдайте отчёт", en: "Hand in the report"}
+report-how: *cabinet-or-counter
 decide: {kk: Шешім күтілуде, ru: Ожидается решение, en: A decision is awaited}
 answer: {kk: Жауап күтілуде, ru: Ожидается ответ, en: An answer is awaited}
 countersign: {kk: Басқа тараптардың қолы күтілуде, ru: Ожидаются подписи других сторон, en: The other parties' signatures are awaited}
 answer-complaint: {kk: Шағымға жауап күтілуде, ru: Ожидается ответ на жалобу, en: The answer to the complaint is awaited}
 pay: {kk: Төлем күтілуде, ru: Ожидается выплата, en: A payment is awaited}
 give-goods: {kk: Заттай көмек күтілуде, ru: Ожидается выдача помощи, en: The goods are awaited}
+review-report: {kk: "Есеп тексерілуде", ru: "Отчёт на проверке", en: "The report is being checked"}
 paid: {kk: Төленді, ru: Выплачено, en: Paid}
 sent: {kk: Ақша төлеуге жіберілді, ru: Деньги направлены на выплату, en: The money was sent for payment}
 goods-given: {kk: Көмек берілді, ru: Помощь выдана, en: The goods were handed over}
+closed: {kk: "Грант жабылды", ru: "Грант закрыт", en: "The grant is closed"}

@@ -1,6 +1,9 @@
 # The kinds of notice whose delivery is recorded, and the sentences of a letter that a clerk hands over.
 refusal-hearing: {kk: Бас тарту туралы алдын ала шешім, ru: Предварительное решение об отказе, en: Announcement of a refusal}
 revocation-hearing: {kk: Күшін жою туралы алдын ала шешім, ru: Предварительное решение об отмене, en: Announcement of a revocation}
+demand-hearing: {kk: "Талап туралы алдын ала шешім", ru: "Предварительное решение о требовании", en: "Announcement of a demand"}
+demand: {kk: "Алушыға қойылған талап", ru: "Требование к получателю", en: "Demand on the recipient"}
+report: {kk: "Есеп тапсыру туралы сұрау", ru: "Просьба сдать отчёт", en: "Request for a report"}
 reduction-hearing: {kk: Азайту туралы алдын ала шешім, ru: Предварительное решение об уменьшении, en: Announcement of a reduction}
 decision: {kk: Өтініш бойынша шешім, ru: Решение по заявлению, en: Decision on the application}
 stop: {kk: Көмекті тоқтату, ru: Прекращение помощи, en: Stop of the benefit}

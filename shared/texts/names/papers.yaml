@@ -5,6 +5,7 @@ refusal: {kk: бас тарту туралы дәлелді жауап, ru: мо
 preliminary-decision: {kk: алдын ала шешім, ru: предварительное решение, en: preliminary decision}
 grant-announcement: {kk: берілген туралы алдын ала шешім, ru: предварительное решение о назначенном, en: preliminary decision about the grant}
 recalculation: {kk: қайта есептеу туралы шешім, ru: решение о перерасчёте, en: decision to recalculate the benefit}
+demand: {kk: "талап қою туралы шешім", ru: "решение о требовании", en: "decision on a demand"}
 revocation: {kk: күшін жою туралы шешім, ru: решение об отмене, en: decision to cancel the grant}
 complaint-receipt: {kk: шағымның қолхаты, ru: расписка о приёме жалобы, en: receipt for the complaint}
 complaint-answer: {kk: шағымның нәтижесі туралы хабарлама, ru: уведомление о результате жалобы, en: notice of the complaint's outcome}
@@ -31,6 +32,7 @@ correspondence: {kk: хат алмасу мен қарсылықтар, ru: пе
 contract-scan: {kk: қол қойылған шарттың сканы, ru: скан подписанного договора, en: scan of the signed contract}
 objection-scan: {kk: қарсылыққа қоса берілген файл, ru: файл к возражению, en: file attached to the objection}
 hearing-scan: {kk: тыңдауға ұсынылған файл, ru: "файл, представленный на заслушивание", en: file handed in for the hearing}
+obligation-scan: {kk: "алушының есебіне қоса берілген файл", ru: "файл к отчёту получателя", en: "file attached to the recipient's report"}
 complaint-scan: {kk: "шағымға қоса берілген файл,", ru: файл к жалобе, en: file attached to complaint}
 complaint-decision-scan: {kk: "шағым бойынша шешімнің сканы,", ru: скан решения по жалобе, en: scan of the decision on complaint}
 other-scan: {kk: бұрын тапсырылған файл, ru: ранее представленный файл, en: file handed in earlier}

@@ -1,6 +1,7 @@
 # The words beside a procedure's typed fields in a form.
 heading: {kk: "Өтініштегі мәліметтер", ru: "Сведения для заявления", en: "Details of the application"}
 heading-of-step: {kk: "Анықталған мәліметтер", ru: "Установленные сведения", en: "What was established"}
+heading-of-obligation: {kk: "Есептің мәліметтері", ru: "Сведения отчёта", en: "The details of the report"}
 heading-of-recalculation: {kk: "Осы айдан бастап қолданылатын мәліметтер", ru: "Сведения, действующие с этого месяца", en: "The details from that month on"}
 heading-of-estimate: {kk: "Сіздің жауаптарыңыз", ru: "Ваши ответы", en: "Your answers"}
 benefit-of-estimate: {kk: "Нені есептеу керек", ru: "Что рассчитать", en: "What to estimate"}

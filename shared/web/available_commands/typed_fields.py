@@ -12,6 +12,7 @@ from shared.calendar.deadline import add_months
 from shared.case.answers import collect_case_answers, list_household_row_names
 from shared.case.birth_dates import find_rows_with_doubtful_birth_date, get_birth_date_hint
 from shared.case.case import Case
+from shared.case.obligations.grant import collect_answers_of_grant, list_names_of_grant
 from shared.procedure.answer_tables import format_answer
 from shared.procedure.answer_values import MAX_ANSWER_LENGTH
 from shared.procedure.display_names import get_custom_display_names
@@ -176,6 +177,8 @@ def _build_form_of_step(case: Case, step: str, language: Language) -> JsonSchema
     form = case.procedure.form
     if not form.has_fields_entered_in(step):
         return None
+    if step in case.procedure.obligations_by_code:
+        return _build_form_of_obligation(case, step, language)
     answers = collect_case_answers(case, {})
     earlier = {
         path: text for path, text in answers.items() if form.fields_by_code[path.rpartition(".")[2]].step != step
@@ -184,6 +187,13 @@ def _build_form_of_step(case: Case, step: str, language: Language) -> JsonSchema
     doubtful_rows = find_rows_with_doubtful_birth_date(case)
     typed = TypedForm(conditions, language, list_household_row_names(case), doubtful_rows=doubtful_rows)
     group = typed.build_group("heading-of-step")
+    return group if group["properties"] else None
+
+
+def _build_form_of_obligation(case: Case, obligation: str, language: Language) -> JsonSchemaDict | None:
+    received = case.calendar.to_local_date(case.applied_at)
+    conditions = FieldConditions(case.edition, {obligation}, collect_answers_of_grant(case), received)
+    group = TypedForm(conditions, language, list_names_of_grant(case)).build_group("heading-of-obligation")
     return group if group["properties"] else None
 
 

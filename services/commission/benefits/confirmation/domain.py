@@ -38,6 +38,7 @@ ConfirmationKind = Literal[
     "contract-write-off",
     "contract-reversal",
     "contract-restoration",
+    "demand-lifting",
     "departure",
     "raise",
 ]

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
-from uuid import UUID
+from uuid import UUID, uuid5
 
 from services.commission.benefits.entitlement.case_balance import CaseBalance, ChainShare
 from services.commission.benefits.entitlement.monthly_sums import ZERO, MonthlySums, add, deduct, group_by_month, total
@@ -27,12 +27,15 @@ class EntitlementBalance:
     - `unreturned_payments`: the sent payments that the bank has not returned.
     - `spared_payments`: for each stop of the benefit, the ordinals of the payments that the recipient may keep.
     - `revocation_stop`: the stop that carries out the head's revocation of the grant, if there is one.
+    - `forfeits`: what each demand and each voluntary return has taken from the grant. A successor inherits them.
     - `recorded_repayments`: the repayments that were not cancelled.
     - `earlier_reservations`: what cancelled decisions on the same application reserved, by the budget's stream id.
     - `withheld_by_budget`: what each budget did not have to send, because it was withheld.
     """
 
+    key: UUID
     gives: Giving
+    forfeits: dict[UUID, Decimal]
     granted_sums: dict[date, Decimal]
     budget: str | None
     by_payment_year: bool
@@ -82,6 +85,7 @@ class EntitlementBalance:
             is_refund_forgiven=any(write_off.covers_refund for write_off in self.write_offs.values()),
             unclaimed=self.unclaimed_sums,
             credited=self.credited_sums,
+            forfeited=sum(self.forfeits.values(), ZERO),
             share=self.chain_share,
         )
 
@@ -100,6 +104,13 @@ class EntitlementBalance:
     @property
     def repaid_amount(self) -> Decimal:
         return sum((repayment.sum for repayment in self.recorded_repayments), ZERO)
+
+    @property
+    def voluntary_repayments(self) -> list[Repayment]:
+        return [one for one in self.recorded_repayments if self.derive_forfeit_id(one.ordinal) in self.forfeits]
+
+    def derive_forfeit_id(self, repayment: int) -> UUID:
+        return uuid5(self.key, f"repayment-{repayment}")
 
     @property
     def paid_months(self) -> tuple[date, ...]:
@@ -281,6 +292,7 @@ class EntitlementBalance:
     def payment_status(self) -> Standing:
         ground = self.stop_in_force.ground if self.stop_in_force else None
         balance = self.balance
+        given_back = sum(repayment.sum for repayment in self.voluntary_repayments)
         return Standing(
             due=tuple(balance.due),
             sums=tuple(f"{amount:.2f}" for amount in balance.due.values()),
@@ -293,6 +305,7 @@ class EntitlementBalance:
             since=self.benefit_stopped_since,
             is_revoked=self.revocation_stop is not None,
             kept=self.kept_months,
+            given_back=f"{given_back:.2f}" if given_back else None,
         )
 
     def list_spared_payments(

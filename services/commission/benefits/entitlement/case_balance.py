@@ -1,6 +1,6 @@
 """What one case of a chain still has to pay, and what its recipient owes in it.
 
-    gap    = granted − received, in each month that is not stopped
+    gap    = granted − forfeited − received, in each month that is not stopped
     excess = what a month has received beyond its sum, or although it is stopped
     owed   = excess − repaid − written off
     due    = gaps + what was repaid beyond the excess
@@ -46,6 +46,7 @@ class CaseBalance:
     - `repaid`: what the recipient gave back, and `recovered`: what was withheld for this case's debt.
     - `write_offs`: the most that is forgiven of each month's excess. `unclaimed` acts alike, but was never claimed.
     - `is_refund_forgiven`: a debt was written off while a refund was owed, because its repayment had been cancelled.
+    - `forfeited`: what demands and voluntary returns have taken from the grant.
     - `credited`: the excess of reductions that an earlier release counted towards the successor.
     """
 
@@ -64,6 +65,7 @@ class CaseBalance:
     unclaimed: MonthlySums = field(default_factory=dict)
     is_refund_forgiven: bool = False
     credited: MonthlySums = field(default_factory=dict)
+    forfeited: Decimal = ZERO
     share: ChainShare = field(default_factory=ChainShare)
 
     def select_running(self, sums: MonthlySums) -> dict[date, Decimal]:
@@ -71,17 +73,22 @@ class CaseBalance:
         return {month: amount for month, amount in sums.items() if month < (self.stopped_since or date.max)}
 
     @cached_property
+    def entitled(self) -> MonthlySums:
+        """What is forfeited comes off the earliest months, which are paid first."""
+        return deduct(self.granted, take(self.granted, self.forfeited)) if self.forfeited else self.granted
+
+    @cached_property
     def received(self) -> dict[date, Decimal]:
         return add(self.paid, self.share.earlier)
 
     @cached_property
     def allowed(self) -> dict[date, Decimal]:
-        return add(self.granted, self.share.allowance)
+        return add(self.entitled, self.share.allowance)
 
     @cached_property
     def unpaid(self) -> dict[date, Decimal]:
         """It includes the stopped months."""
-        return {} if self.is_replaced else deduct(self.granted, self.received)
+        return {} if self.is_replaced else deduct(self.entitled, self.received)
 
     @cached_property
     def gaps(self) -> dict[date, Decimal]:

@@ -13,7 +13,7 @@ from uuid import UUID
 from services.commission.benefits.entitlement.case_balance import CaseBalance
 from services.commission.benefits.entitlement.chain_balance import balance_chain
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.monthly_sums import total
+from services.commission.benefits.entitlement.monthly_sums import ZERO, total
 from services.commission.benefits.entitlement.payee import get_payee, list_payment_details_changes
 from services.commission.benefits.entitlement.values import PaymentDetailsChange, PaymentStop, SentPayment, StopEntry
 from shared.case.case import Case
@@ -50,6 +50,13 @@ class BenefitChain:
     def entitlements(self) -> list[Entitlement]:
         return [entitlement for _, entitlement in self.grants]
 
+    @property
+    def kept_sum(self) -> Decimal:
+        """What the recipient has got and need not repay: the most that can be demanded or given back."""
+        balances = [entitlement.balance for entitlement in self.entitlements]
+        kept = (total(one.paid) + total(one.refunded) - one.given_back - total(one.unsettled) for one in balances)
+        return max(sum(kept, ZERO), ZERO)
+
     def was_paid_in_full_by(self, day: date) -> bool:
         """Return whether the chain gives a one-time sum, and had paid all of it by this day, whatever it sent later.
 
@@ -59,7 +66,7 @@ class BenefitChain:
             return False
         balances = balance_chain([replace(one.balance, stopped_since=None, stopped={}) for one in self.entitlements])
         paid = sum(self._sum_paid_by(day, *pair) for pair in zip(self.entitlements, balances, strict=True))
-        return not balances[-1].unpaid and paid >= total(balances[-1].granted)
+        return not balances[-1].unpaid and paid >= total(balances[-1].entitled)
 
     def _sum_paid_by(self, day: date, entitlement: Entitlement, balance: CaseBalance) -> Decimal:
         """Neither a refund nor money beyond the grant counts."""

@@ -99,7 +99,7 @@ def _place_payments(cases: Sequence[CaseBalance]) -> list[_Placed]:
     2. What a successor's decision took from a paid month fills the earliest months, so that a complaint causes no debt.
     3. What a case sent beyond its own decision fills its own month, unless it was given back.
     """
-    room = _Room(cases[-1], cases[-1].granted)
+    room = _Room(cases[-1], cases[-1].entitled)
     placements = [_Placed(case) for case in cases]
     displaced = []
     for index, placed in enumerate(placements):
@@ -132,7 +132,7 @@ def _allow_what_is_kept(case: CaseBalance, earlier: MonthlySums, kept: MonthlySu
     alone = replace(case, share=ChainShare(earlier), is_replaced=True)
     beyond_grant = deduct(case.paid, kept)
     allowance = {
-        month: kept.get(month, ZERO) + earlier.get(month, ZERO) - case.granted.get(month, ZERO)
+        month: kept.get(month, ZERO) + earlier.get(month, ZERO) - case.entitled.get(month, ZERO)
         for month in case.paid
         if alone.beyond_grant.get(month) != beyond_grant.get(month)
     }

@@ -19,6 +19,7 @@ BenefitQuantity = Annotated[
 ]
 TengeAmount = Annotated[Decimal, Field(ge=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), PARSE_TENGE]
 RepaidSum = Annotated[Decimal, Field(gt=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), PARSE_TENGE]
+IsVoluntary = Annotated[bool, Field(description="The money was not owed. The grant falls by this sum")]
 GrantSum = Annotated[Decimal, Field(gt=0, max_digits=17, decimal_places=2, examples=["3000000.00"]), PARSE_TENGE]
 
 
@@ -116,6 +117,7 @@ class RecordOverpaymentRepayment(Command):
     sum: RepaidSum
     on: DayMoneyCame = None
     reference: BankReference | None = None
+    voluntary: IsVoluntary = False
 
 
 @published_as("UndoReturn")

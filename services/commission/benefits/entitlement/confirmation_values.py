@@ -26,6 +26,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.iban import parse_iban
 from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
 from shared.web.commands import Command
 
 
@@ -33,7 +34,7 @@ async def describe_fields(
     work: UnitOfWork, request: ConfirmationRequest, command: Command, language: Language
 ) -> QueuedCommandDetails:
     fields = dict(command)
-    values: QueuedCommandDetails = {}
+    values = name_voluntary_return(command, language)
     if fields.get("month"):
         values["month"] = f"{fields['month']:%m.%Y}"
     if fields.get("sent_on"):
@@ -50,6 +51,12 @@ async def describe_fields(
     if "why" in fields:
         values["why"] = get_choice_titles([fields["why"]], language)[fields["why"]]
     return values | {name: fields[name] for name in ("number", "reason") if name in fields}
+
+
+def name_voluntary_return(command: Command, language: Language) -> QueuedCommandDetails:
+    """It shares its kind of request with an ordinary repayment."""
+    title = get_display_name_for_code("confirmations", "voluntary-return", language)
+    return {"change": title} if dict(command).get("voluntary") else {}
 
 
 async def describe_payment_details(

@@ -114,6 +114,7 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         self.recovered_amount = ZERO
         self.write_offs = {}
         self.write_off_count = 0
+        self.forfeits = {}
         self.keeps_debts_in_their_years = False
         self.last_settled_month = None
         self.changes_by_officials: list[ChangeOfSums] = []
@@ -182,9 +183,15 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         if self.get_months_due_for_payment(date.max) and not self.is_recipient_told_of_hold:
             self._record_recipient_told_of_hold(at)
 
-    def take_over(self, reserved: dict[str, Decimal], earlier: MonthlySums, at: datetime) -> None:
+    def take_over(
+        self,
+        reserved: dict[str, Decimal],
+        earlier: MonthlySums,
+        at: datetime,
+        forfeits: dict[UUID, Decimal] | None = None,
+    ) -> None:
         """Replace the benefit of a cancelled decision: move its reserved money here, and count its payments as made."""
-        self._record_earlier_benefit_taken_over(reserved)
+        self._record_earlier_benefit_taken_over(reserved, dict(forfeits) if forfeits else None)
         self._record_earlier_payments_counted(dict(earlier), at)
 
     def pin_successors_entries(self) -> None:
@@ -292,13 +299,22 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         self._record_benefit_resumed(stop, reason, by, at, quashed)
 
     def record_repayment(
-        self, amount: Decimal, by: UUID, at: datetime, on: date | None = None, reference: Personal | None = None
+        self,
+        amount: Decimal,
+        by: UUID,
+        at: datetime,
+        on: date | None = None,
+        reference: Personal | None = None,
+        *,
+        is_voluntary: bool = False,
     ) -> None:
         """Record that the recipient repaid overpaid money. Raises RepaymentAlreadyRecorded or RepaymentExceedsDebt."""
         recorded = {(repayment.sum, repayment.on, repayment.reference) for repayment in self.recorded_repayments}
         if reference and (amount, on, reference.text) in recorded:
             raise RepaymentAlreadyRecorded
-        if amount > self.overpaid_amount:
+        if is_voluntary:
+            self.forfeit(self.derive_forfeit_id(self.repayment_count + 1), amount, by, at)
+        elif amount > self.overpaid_amount:
             raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
         self._record_overpayment_repaid(f"{amount:.2f}", by, at, on, reference)
 
@@ -329,7 +345,10 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         self.granted_sums, self.annulled, self.sent_payments, self.unreturned_payments = {}, True, [], []
 
     @event(EntitlementEvents.EarlierBenefitTakenOver)
-    def _record_earlier_benefit_taken_over(self, reserved: dict[str, Decimal]) -> None:
+    def _record_earlier_benefit_taken_over(
+        self, reserved: dict[str, Decimal], forfeits: dict[UUID, Decimal] | None
+    ) -> None:
+        self.forfeits = dict(forfeits or {})
         self.earlier_reservations = reserved
 
     @event(EntitlementEvents.EarlierPaymentsCounted)
@@ -371,6 +390,15 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
     def recover_debt(self, sum: Decimal, number: str, by: UUID, at: datetime) -> None:
         self.last_settled_month = max(self.balance.owed, default=None)
         self.recovered_amount += sum
+
+    @event(EntitlementEvents.SumForfeited)
+    def forfeit(self, forfeit: UUID, sum: Decimal, by: UUID, at: datetime) -> None:
+        self.forfeits[forfeit] = sum
+        self.keeps_debts_in_their_years = True
+
+    @event(EntitlementEvents.ForfeitLifted)
+    def lift_forfeit(self, forfeit: UUID, by: UUID, at: datetime) -> None:
+        self.forfeits.pop(forfeit, None)  # An erasure blanks the inherited ones.
 
     @event(EntitlementEvents.DebtWrittenOff)
     def _record_debt_written_off(self, sums: dict[date, Decimal], reason: Personal, by: UUID, at: datetime) -> None:

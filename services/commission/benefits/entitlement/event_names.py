@@ -56,6 +56,8 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "entitlement.details-set": Entitlement.PaymentDetailsSet,
     "entitlement.held": Entitlement.RecipientToldOfHold,
     "entitlement.account-held": Entitlement.HeldForReturnedAccount,
+    "entitlement.sum-forfeited": Entitlement.SumForfeited,
+    "entitlement.forfeit-lifted": Entitlement.ForfeitLifted,
     "entitlement.returned": Entitlement.OverpaymentRepaid,
     "entitlement.return-undone": Entitlement.RepaymentCancelled,
 }

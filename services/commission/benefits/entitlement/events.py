@@ -71,6 +71,7 @@ class EntitlementEvents:
         """
 
         reserved: Annotated[dict[str, Decimal], Sensitive({})]
+        forfeits: Annotated[dict[UUID, Decimal] | None, Sensitive(None)] = None
 
     class EarlierPaymentsCounted(Aggregate.Event, SensitiveModel):
         """Payments made under cancelled decisions were counted towards this benefit. `sums` holds the amount for each
@@ -125,6 +126,19 @@ class EntitlementEvents:
 
         sum: Annotated[Decimal, Sensitive(ZERO)]
         number: str
+        by: UUID
+        at: datetime
+
+    class SumForfeited(Aggregate.Event, SensitiveModel):
+        """`forfeit` is the id of a demand, or is derived from a voluntary repayment."""
+
+        forfeit: UUID
+        sum: Annotated[Decimal, Sensitive(ZERO)]
+        by: UUID
+        at: datetime
+
+    class ForfeitLifted(Aggregate.Event):
+        forfeit: UUID
         by: UUID
         at: datetime
 

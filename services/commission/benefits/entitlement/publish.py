@@ -207,7 +207,12 @@ def _translate_change_of_debt(event: DomainEvent) -> BenefitEvent | None:
             return DebtWrittenOff(happened_at=at, sum=f"{sum(sums.values()):.2f}")
         case Entitlement.WriteOffCancelled(reason=reason, at=at) | Entitlement.DebtClaimed(reason=reason, at=at):
             return DebtClaimed(happened_at=at, reason=reason)
-        case Entitlement.DebtShareSet(at=at) | Entitlement.DebtRecovered(at=at):
+        case (
+            Entitlement.DebtShareSet(at=at)
+            | Entitlement.DebtRecovered(at=at)
+            | Entitlement.SumForfeited(at=at)
+            | Entitlement.ForfeitLifted(at=at)
+        ):
             return StandingChanged(happened_at=at)
     return None
 

@@ -350,3 +350,15 @@ class StopWasQuashed(Refused):
 
     status = 422
     field = "/ground"
+
+
+class DebtComesFirst(Refused):
+    """The recipient owes `owed` tenge, so money that comes back is a repayment and not a voluntary return."""
+
+    param_names = ("owed",)
+
+
+class ReturnExceedsKeptSum(Refused):
+    """A voluntary return is more than the `kept` tenge that the recipient has got in this case and need not repay."""
+
+    param_names = ("kept",)

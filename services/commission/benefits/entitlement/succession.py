@@ -5,7 +5,9 @@ cases is paid. Returned payments and overpayments are still recorded on the enti
 `save_entitlement_and_budget_on_exit` then updates the newer entitlements.
 """
 
+from dataclasses import replace
 from datetime import date, datetime
+from decimal import Decimal
 
 from services.commission.benefits.confirmation.unconfirmed_grants import queue_rejected_grants_again
 from services.commission.benefits.entitlement.case_balance import CaseBalance
@@ -62,10 +64,11 @@ async def replace_earlier_entitlement(
     for member in members:
         member.pin_successors_entries()
     correct_balance_of_earlier_release(members[:-1], at)
-    *replaced, own = balance_chain([member.balance for member in members])
+    inheriting = replace(entitlement.balance, forfeited=earlier.balance.forfeited)
+    *replaced, own = balance_chain([*(member.balance for member in members[:-1]), inheriting])
     for member, balance in zip(members, replaced, strict=False):
         member.set_chain_share(balance.share, at)
-    entitlement.take_over(earlier.transferable_reservations, own.share.earlier, at)
+    entitlement.take_over(earlier.transferable_reservations, own.share.earlier, at, earlier.forfeits)
     earlier.hand_over(case.application, case.registered.number, at)
     chain.bring_up_to_date(case, entitlement, work)
     rebalance_chain(members, at)
@@ -84,9 +87,10 @@ async def add_sum_paid_before(work: UnitOfWork, case: Case, benefit: Giving) -> 
     """State in a successor's benefit how much of it the cancelled decisions have paid."""
     earlier = [entitlement.balance async for _, entitlement in iter_earlier_entitlements(work, case)]
     granted = get_granted_sum_by_month(benefit)
-    unpaid = CaseBalance(granted, granted, benefit.first, is_one_time=benefit.every is None)
+    forfeited = earlier[0].forfeited if earlier else Decimal(0)
+    unpaid = CaseBalance(granted, granted, benefit.first, is_one_time=benefit.every is None, forfeited=forfeited)
     own = balance_chain([*reversed(earlier), unpaid])[-1]
-    received = total(own.received) - own.surplus
+    received = total(own.received) - own.surplus + min(forfeited, total(granted))
     return benefit.model_copy(update={"paid_before": f"{received:.2f}"}) if received > 0 else benefit
 
 

@@ -47,7 +47,8 @@ def build_balance_table(
         balances = balance_chain(balances)
     columns = _calculate_columns(balances, add(*(entitlement.withheld_sums for _, entitlement in grants)))
     reasons = list(explain_decisions([decided for decided, _ in grants]))
-    reasons += explain_stop(case, newest, deduct(newest.granted_sums, columns["granted"]), language)
+    reasons += explain_sums("forfeited", deduct(newest.granted_sums, balances[-1].entitled))
+    reasons += explain_stop(case, newest, deduct(balances[-1].entitled, columns["granted"]), language)
     for grant, balance in zip(grants, balances, strict=True):
         reasons += explain_movements(*grant, balance)
     reasons += explain_write_offs(grants, balances)
@@ -78,10 +79,10 @@ def build_balance_table(
 def _calculate_columns(balances: Sequence[CaseBalance], withheld: MonthlySums) -> dict[str, MonthlySums]:
     """A stopped month stays granted as far as the stop has spared its money."""
     newest = balances[-1]
-    running = newest.select_running(newest.granted)
+    running = newest.select_running(newest.entitled)
     spared = total(_sum_kept_money(balances)) + total(newest.gaps) - total(running)
     return {
-        "granted": add(running, take(deduct(newest.granted, running), spared)),
+        "granted": add(running, take(deduct(newest.entitled, running), spared)),
         "sent": deduct(add(*(add(one.paid, one.refunded) for one in balances)), withheld),
         "withheld": withheld,
         "due": newest.due,

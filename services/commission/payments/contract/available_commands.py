@@ -42,11 +42,24 @@ def _offer_entry_commands(money: ContractMoney, today: date, language: Language)
             yield replace(command, preset_fields={"order": number}, item=str(number), summary_values=values)
     if balance.owed:
         yield CandidateCommand(
-            "record-contract-repayment", api.record_contract_repayment, path, example=example | {"sum": "0.01"}
+            "record-contract-repayment",
+            api.record_contract_repayment,
+            path,
+            example=example | {"sum": "0.01"},
+            omitted_fields=("voluntary",),
         )
         debt = {"total": f"{balance.owed:.2f}"}
         yield CandidateCommand(
             "write-off-contract-debt", api.write_off_contract_debt, path, example={"sum": None}, summary_values=debt
+        )
+    if balance.kept:
+        yield CandidateCommand(
+            "record-voluntary-contract-return",
+            api.record_contract_repayment,
+            path,
+            {"voluntary": True},
+            example=example | {"sum": "0.01"},
+            summary_values={"kept_sum": f"{balance.kept:.2f}"},
         )
     for entry in money.contract.entries.values():
         if entry.reversal is None:

@@ -68,15 +68,19 @@ class ContractBalance:
         self.granted = contract.orders[1].sum if contract.orders else ZERO
         if contract.is_taken_over and contract.terms.amount:
             self.granted = Decimal(contract.terms.amount)
-        self.entitled = ZERO if contract.is_revoked else self.granted
+        self.demanded = sum(contract.forfeits.values(), ZERO)
+        self.given_back = sum((entry.sum for entry in standing if entry.kind == "given-back"), ZERO)
+        self.entitled = ZERO if contract.is_revoked else self.granted - self.demanded - self.given_back
         self.sent, self.paid, self.returned = map(self._sum_orders, (None, "paid", "returned"))
-        self.repaid = sum((entry.sum for entry in standing if entry.kind == "repaid"), ZERO)
+        self.repaid = sum((entry.sum for entry in standing if entry.kind == "repaid"), self.given_back)
         self.outstanding = self.sent + self.paid - self.repaid
         overpaid = max(self.paid - self.repaid - self.entitled, ZERO)
-        write_offs = (
-            one for one in standing if one.kind == "written-off" and one.number not in contract.lapsed_write_offs
-        )
-        self.written_off = min(sum((entry.sum for entry in write_offs), ZERO), overpaid)
+        self.write_offs = {
+            one.number: one.sum - one.lapsed
+            for one in standing
+            if one.kind == "written-off" and one.number not in contract.lapsed_write_offs
+        }
+        self.written_off = min(sum(self.write_offs.values(), ZERO), overpaid)
         self.owed = overpaid - self.written_off
         self.due = max(self.entitled - self.outstanding, ZERO)
 
@@ -84,6 +88,11 @@ class ContractBalance:
     def committed(self) -> Decimal:
         """What the contract takes from the budgets. A second payment counts until it is returned or repaid."""
         return self.outstanding + self.due
+
+    @property
+    def kept(self) -> Decimal:
+        """What the payee has got and need not repay: the most that can be demanded or given back."""
+        return max(min(self.paid - self.repaid, self.entitled), ZERO)
 
     @property
     def latest(self) -> OrderState:

@@ -4,7 +4,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.commission.benefits.entitlement.commands import RepaidSum
+from services.commission.benefits.entitlement.commands import IsVoluntary, RepaidSum
 from shared.web.commands import Command, NonEmptyInputLine, PlausibleDate
 from shared.web.printed_text import VisibleText
 
@@ -30,9 +30,10 @@ class RecordContractReturn(BankDocument):
 
 
 class RecordContractRepayment(BankDocument):
-    """Records that the payee repaid all or part of what they owe."""
+    """Records that the payee repaid all or part of what they owe, or returned a part of the grant voluntarily."""
 
     sum: RepaidSum
+    voluntary: IsVoluntary = False
 
 
 class WriteOffContractDebt(Command):

@@ -4,6 +4,7 @@ from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
+from services.commission.benefits.entitlement.forfeits import require_may_give_back
 from services.commission.benefits.entitlement.payment_handlers import authorize_caller_as_executor
 from services.commission.benefits.entitlement.refusals import NoDebtToWriteOff, WriteOffExceedsDebt
 from services.commission.contract.values import EntryKind
@@ -42,6 +43,10 @@ async def record_repayment(
 ) -> str:
     money = await _load_money_for_executor(work, acting, application)
     _require_new_entry(money, "repaid", None, command.sum, command)
+    _require_new_entry(money, "given-back", None, command.sum, command)
+    if command.voluntary:
+        require_may_give_back(money.case, command.sum, money.balance.kept, money.balance.owed)
+        return await _record_entry(work, acting, money, "given-back", None, command.sum, command)
     if command.sum > (owed := money.balance.owed):
         raise refusals.ContractRepaymentExceedsDebt(owed=f"{owed:.2f}")
     return await _record_entry(work, acting, money, "repaid", None, command.sum, command)
@@ -157,7 +162,7 @@ async def _record_entry(
         by=acting.account,
         at=work.now,
     )
-    await save_contract_money(work, money, before, kind)
+    await save_contract_money(work, money, before, "repaid" if kind == "given-back" else kind)
     return case.subject
 
 

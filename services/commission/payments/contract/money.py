@@ -134,7 +134,7 @@ async def save_contract_money(
         money.contract.order_payment(number, case.registered.provider, due, to, work.actor.account, work.now)
         _publish_balance(work, money, "ordered", amount=due)
     work.save_aggregate(money.contract)
-    if balance.committed > before.committed and cause in ("reversed", "restored"):
+    if balance.committed > before.committed and cause in ("reversed", "restored", "lifted"):
         await record_grants_in_budgets(work, [case])
     elif balance.committed != before.committed:
         await record_moved_money_in_budgets(work, case)
@@ -184,6 +184,7 @@ def _publish_balance(
         due=f"{balance.due:.2f}",
         owed=f"{balance.owed:.2f}",
         written_off=f"{balance.written_off:.2f}",
+        given_back=f"{balance.given_back:.2f}",
         committed=f"{balance.committed:.2f}",
         is_revoked=money.contract.is_revoked,
         task=money.task,

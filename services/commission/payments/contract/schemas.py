@@ -66,6 +66,8 @@ class ContractMoneyResponse(BaseModel):
     due: str
     owed: str
     repaid: str
+    demanded: str = Field(description="What the head's demands have taken from the grant")
+    given_back: str = Field(description="The part of `repaid` that was returned voluntarily")
     written_off: str = Field(description="Overpaid, but no longer claimed")
     orders: list[ContractOrderResponse]
     entries: list[ContractEntryResponse]
@@ -78,7 +80,7 @@ async def build_contract_money_response(
     queue = await load_confirmation_queue(work, case.registered.provider)
     sums = {
         name: f"{getattr(balance, name):.2f}"
-        for name in ("granted", "sent", "paid", "due", "owed", "repaid", "written_off")
+        for name in ("granted", "sent", "paid", "due", "owed", "repaid", "demanded", "given_back", "written_off")
     }
     return ContractMoneyResponse(
         application=case.application,
@@ -87,7 +89,8 @@ async def build_contract_money_response(
         name=get_applicant_name(case),
         task=money.task,
         is_revoked=money.contract.is_revoked,
-        awaits_restoration=any(is_benefit_resumption_awaited(case, complaint) for complaint in list_complaints(case)),
+        awaits_restoration=money.contract.is_revoked
+        and any(is_benefit_resumption_awaited(case, complaint) for complaint in list_complaints(case)),
         disputed=is_overpayment_debt_disputed(case),
         unconfirmed=[entry.request for entry in queue.waiting.values() if entry.application == case.application],
         orders=_build_order_responses(money, reader),

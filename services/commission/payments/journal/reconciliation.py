@@ -30,6 +30,7 @@ from shared.case.case import Case
 from shared.case.disputes.complaints import is_money_revoked
 from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.loading import load_case
+from shared.case.money.demands import get_sum_given_back, list_demands
 from shared.case.money.granted_sum import get_granted_sum, get_sum_per_listed_person, has_ended_with_grant
 from shared.contracts.payment_orders import build_contract_order_path
 from shared.contracts.people import ListRecalculated, PeopleGranted, PeopleProposed, part_of
@@ -46,7 +47,12 @@ UNFINISHED_LISTS_SQL = """select subject from events proposed
       || (proposed.data::json ->> 'parts'))"""
 """A list's whole sum is reserved at once, but posted batch by batch."""
 GRANT_EVENTS = ("entitlement.given", "entitlement.given-anew")
-REBALANCING_EVENTS = ("entitlement.recalculated", "entitlement.debt-recovered", "entitlement.debt-share-set")
+REBALANCING_EVENTS = (
+    "entitlement.recalculated",
+    "entitlement.debt-recovered",
+    "entitlement.debt-share-set",
+    "entitlement.sum-forfeited",
+)
 STOP_EVENTS = ("entitlement.stopped", "contract.revoked")
 RESUMING_EVENTS = ("entitlement.resumed", "contract.restored")
 DIFFERS_FROM_REGISTER = "the entries do not match the register's sum"
@@ -123,7 +129,9 @@ def differs_from_register(sources: Sources, subject: str, entries: Sequence[Entr
         return False
     entries = [entry for entry in entries if entry.ground != WITHHOLDING_GROUND]  # The register knows of none.
     if any(row.type in REBALANCING_EVENTS for row in sources.list_rows(subject)):
-        return _differs_after_rebalancing(sources, subject, entries, Decimal(granted))
+        demanded = sum(demand.sum for one in cases for demand in list_demands(one) if demand.is_in_balance)
+        entitled = max(Decimal(granted) - demanded - sum(map(get_sum_given_back, cases)), ZERO)
+        return _differs_after_rebalancing(sources, subject, entries, entitled)
     states = _iter_states_with_whole_grant(sources, subject, cases, entries)
     return any(_add_up(state, FIGURES["committed"]) != Decimal(granted) for state in states)
 
@@ -153,20 +161,20 @@ def _iter_states_with_whole_grant(
 ) -> Iterator[Sequence[Entry]]:
     """Yield the entries as of each moment at which they must commit exactly the register's sum.
 
-    The register keeps the granted sum, and does not know what a stop, a revocation or a second payment leaves of it. So
-    the moments are just before the first of those, and now if all were undone before anything was repaid. A decision
+    The register keeps the granted sum, and does not know what a stop, a revocation, a demand or a second payment leaves.
+    So the moments are just before the first of those, and now if all were undone before anything was repaid. A decision
     that was made during a stop has no moment of the first kind, because its sum was never committed whole.
     """
     rows = sources.list_rows(subject)
-    second_payments = [
-        *(row.position for row in rows if row.type == "entitlement.sent-back-undone"),
+    lasting_changes = [
+        *(row.position for row in rows if row.type in ("entitlement.sent-back-undone", "contract.sum-forfeited")),
         *(entry.position for entry in entries if entry.kind == "sent" and not entry.benefit and entry.payment != 1),
     ]
     stops = [row for row in rows if row.type in STOP_EVENTS]
     standing = Counter(row.stream for row in stops) - Counter(row.stream for row in rows if row.type in RESUMING_EVENTS)
-    if not (second_payments or standing or (stops and any(entry.kind == "repaid" for entry in entries))):
+    if not (lasting_changes or standing or (stops and any(entry.kind == "repaid" for entry in entries))):
         yield entries
-    first_change = min([*second_payments, *(row.position for row in stops)], default=None)
+    first_change = min([*lasting_changes, *(row.position for row in stops)], default=None)
     if changing := next((row for row in rows if row.position == first_change), None):  # A commit is posted whole.
         first_change = min(row.position for row in select_rows_of_command(rows, changing))
     if first_change and _find_position_of_last_decision(sources, subject, cases) < first_change:

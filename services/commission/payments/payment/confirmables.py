@@ -8,6 +8,7 @@ from services.commission.benefits.entitlement import confirmables as entitlement
 from services.commission.benefits.recipient_list.confirmables import LIST_PAYMENT
 from services.commission.benefits.stop import confirmables as stops
 from services.commission.payments.contract import confirmables as contracts
+from services.commission.payments.demand.confirmables import DEMAND_LIFTING
 from services.commission.payments.payment.queued_grants import DEPARTURE, RAISE
 from services.commission.payments.payment.queued_pay_list import PAY_LIST
 from shared.case.loading import load_case
@@ -20,6 +21,7 @@ CONFIRMABLES: tuple[Confirmable[Any], ...] = (
     *entitlements.CONFIRMABLES,
     *stops.CONFIRMABLES,
     *contracts.CONFIRMABLES,
+    DEMAND_LIFTING,
     LIST_PAYMENT,
     PAY_LIST,
     DEPARTURE,

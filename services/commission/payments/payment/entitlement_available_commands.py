@@ -56,7 +56,7 @@ def offer_entitlement_commands(chain: BenefitChain, payout: Payout, language: La
     yield from _offer_to_settle_returns(case, entitlement)
     yield from _offer_stop_commands(entitlement, grounds, today)
     yield from _offer_to_undo_later_stops(entitlement, grounds, language)
-    yield from _offer_repayment_commands(case, entitlement)
+    yield from _offer_repayment_commands(chain, entitlement)
     yield from _offer_debt_commands(chain, entitlement)
 
 
@@ -155,17 +155,32 @@ def _offer_to_settle_returns(case: Case, entitlement: Entitlement) -> Iterator[C
         )
 
 
-def _offer_repayment_commands(case: Case, entitlement: Entitlement) -> Iterator[CandidateCommand]:
+def _offer_repayment_commands(chain: BenefitChain, entitlement: Entitlement) -> Iterator[CandidateCommand]:
     """Yield the commands to record the repayment of an overpaid amount, and to cancel a repayment."""
     path_params, repayments = {"entitlement": entitlement.key}, entitlement.recorded_repayments
-    if entitlement.overpaid_amount:
-        reference = {"reference": text_field(min_length=1, max_length=200, send_blank=True)}
+    reference = {"reference": text_field(min_length=1, max_length=200, send_blank=True)}
+    if kept := chain.kept_sum:
         yield CandidateCommand(
-            "record-return", api.record_repayment, path_params, example={"sum": "0.01"}, schema=reference
+            "record-voluntary-return",
+            api.record_repayment,
+            path_params,
+            {"voluntary": True},
+            example={"sum": "0.01"},
+            schema=reference,
+            summary_values={"kept_sum": f"{kept:.2f}"},
+        )
+    if entitlement.overpaid_amount:
+        yield CandidateCommand(
+            "record-return",
+            api.record_repayment,
+            path_params,
+            example={"sum": "0.01"},
+            schema=reference,
+            omitted_fields=("voluntary",),
         )
     if repayments:
         choices = {
-            str(one.ordinal): _label(one.ordinal, one.on or case.calendar.to_local_date(one.at), one.sum)
+            str(one.ordinal): _label(one.ordinal, one.on or chain.case.calendar.to_local_date(one.at), one.sum)
             for one in reversed(repayments)
         }
         is_only = len(repayments) == 1

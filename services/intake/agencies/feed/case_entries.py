@@ -22,6 +22,7 @@ from shared.case.questions import build_url_path_for_agency_answer
 from shared.contracts import agency_events as feed
 from shared.contracts.commission import ContractSigned, GrantStopped, MoneyReturned, PaymentMade, PaymentSentBack
 from shared.contracts.common import PublicFact
+from shared.contracts.demands import DemandApplied
 from shared.contracts.intake import AnyRegistered
 from shared.contracts.money import GrantResumed, PaymentReturnCancelled, RepaymentCancelled, ShareChanged
 from shared.contracts.notification import ActionEscalated, EscalationWithdrawn
@@ -50,6 +51,7 @@ PAYMENT_EVENT_CLASSES = (
     GrantResumed,
     BenefitRecalculated,
     ListRecalculated,
+    DemandApplied,
 )
 """Events about payments. The feed holds them back until the case has ended.
 
@@ -219,6 +221,9 @@ class CaseFeedEntryBuilder:
                 return self._build_entry_for_stopped_or_resumed_benefit(cause, body)
             case BenefitRecalculated(gives=gives) | ListRecalculated(gives=gives):
                 return self._build_feed_entry(cause, at, feed.GrantRecalculatedData, sum=gives and gives.total)
+            case DemandApplied():
+                data_class = feed.DemandLiftedData if body.is_lifted else feed.RepaymentDemandedData
+                return self._build_feed_entry(cause, at, data_class, sum=body.sum or None)
             case GrantStopped():
                 return self._build_feed_entry(cause, at, feed.GrantStoppedData, since=body.since)
             case GrantResumed() if stop := self._find_benefit_stop_before_resumption(cause):

@@ -14,6 +14,7 @@ from shared.case.disputes.complaints import list_complaints
 from shared.case.disputes.hearing import list_hearing_file_digests
 from shared.case.events import get_event_time_sort_key
 from shared.case.file_titles import name_message_files
+from shared.case.obligations.reviews import list_report_file_digests
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.case.people.representation import can_act_for_applicant
 from shared.case.reports import collect_reports, get_attachment_title, list_report_attachments
@@ -108,6 +109,7 @@ def _iter_case_scans_with_titles(case: Case, language: Language) -> Iterator[tup
             yield get_attachment_title(code)[language], (file.digest,)
     yield _get_title_of_document_kind("hearing-scan", language), list_hearing_file_digests(case)
     yield from ((title, [digest]) for digest, title in name_message_files(case, language).items())
+    yield _get_title_of_document_kind("obligation-scan", language), list_report_file_digests(case)
     for complaint in list_complaints(case):
         yield (
             f"{_get_title_of_document_kind('complaint-scan', language)} {complaint.number}",

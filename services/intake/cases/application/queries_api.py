@@ -32,6 +32,7 @@ from shared.case.disputes.complaints import list_complaint_file_digests
 from shared.case.disputes.hearing import list_hearing_file_digests
 from shared.case.entered_answers import load_figures_for_answers
 from shared.case.loading import load_case
+from shared.case.obligations.reviews import list_report_file_digests
 from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
     CaseAccessScope,
@@ -150,6 +151,7 @@ def collect_case_scan_digests(case: Case) -> set[str]:
     scanned = sent.digests if sent else ()
     attached = [file.digest for report in collect_reports(case).values() for file in report.attachments]
     attached += list_complaint_file_digests(case)
+    attached += list_report_file_digests(case)
     corrected = [
         d for f in case.events.values() if isinstance(f.body, EVENT_TYPES_WITH_DOCUMENTS) for d in f.body.documents
     ]

@@ -1,4 +1,4 @@
-"""Build the download links for the documents that revoked a case's grant, or announce its revocation or reduction."""
+"""Build the download links for the documents that take from a case's grant, or announce that."""
 
 from datetime import datetime
 
@@ -6,6 +6,7 @@ from services.intake.access import INTAKE_API_PREFIX
 from shared.case.case import Case
 from shared.case.disputes.reduction import find_open_hearing_on_grant
 from shared.case.disputes.revocation import GRANT_ANNOUNCEMENT_KIND, REVOCATION_DOCUMENT_KIND, list_revocations
+from shared.case.money.demands import DEMAND_DOCUMENT_KIND, build_demand_paper_path, list_demands
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.case.people.representation import can_act_for_applicant
 from shared.identity.tokens import Caller
@@ -16,10 +17,11 @@ from shared.web.documents import PrintableDocumentListItem, build_document_list_
 def list_revocation_links(
     case: Case, caller: Caller, now: datetime, language: Language
 ) -> list[PrintableDocumentListItem]:
-    """Return a link for each revocation, oldest first, and for an open hearing, if the caller may read the case's decisions."""
+    """Return a link for each revocation and demand, and for an open hearing, if the caller may read the case's decisions."""
     revocations = [] if case.is_erased else list_revocations(case)
     hearing = None if case.is_erased else find_open_hearing_on_grant(case)
-    if not (revocations or hearing) or not (
+    demands = [] if case.is_erased else list_demands(case)
+    if not (revocations or demands or hearing) or not (
         can_act_for_applicant(case, caller, now)
         or can_read_case_part(caller, CasePart.DECISION, CaseAccessScope.from_case(case))
     ):
@@ -34,6 +36,11 @@ def list_revocation_links(
         )
         for ordinal, event in enumerate(revocations, 1)
     ]
+    for demand in demands:
+        day = f"{case.calendar.to_local_date(demand.event.at):%d.%m.%Y}"
+        links.append(
+            build_document_list_item(DEMAND_DOCUMENT_KIND, build_demand_paper_path(case, demand.id), language, day)
+        )
     if hearing:
         links.append(build_document_list_item(GRANT_ANNOUNCEMENT_KIND, f"{path}/announcement/paper", language))
     return links

@@ -9,6 +9,7 @@ from services.intake.disputes.complaint import handlers
 from services.intake.disputes.complaint.subjects import list_subjects_allowed_for_new_complaint
 from shared.case.case import Case
 from shared.case.disputes.complaints import CaseComplaint, describe_complaint_subject, list_complaints
+from shared.case.money.demands import list_standing_demands
 from shared.case.money.reductions import list_standing_reductions
 from shared.case.people.representation import can_act_for_applicant
 from shared.contracts.complaints import ComplaintOutcome
@@ -62,6 +63,8 @@ def _iter_file_complaint_command(
     reductions = {
         str(one.id): one.describe(language) for one in list_standing_reductions(case) if one.id in contestable
     }
+    demands = (one for one in reversed(list_standing_demands(case)) if one.id in contestable)
+    reductions = {str(one.id): one.describe(case, language) for one in demands} | reductions
     first_reduction = {"reduction": next(iter(reductions), None)}
     path = {"application": case.application}
     yield replace(

@@ -26,7 +26,7 @@ class FileComplaint(BackdatableCommand):
 
     about: ComplaintSubject | None = Field(None, description="Needed only if several things can be complained of")
     reduction: UUID | None = Field(
-        None, description="Which reduction, from the offered command. Defaults to the latest"
+        None, description="Which reduction or demand, from the offered command. Defaults to the latest"
     )
     text: MessageInputText | None = Field(None, examples=["Табысым қате есептелген."])
     scans: ScanDigests = ()

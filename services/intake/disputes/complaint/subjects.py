@@ -11,7 +11,7 @@ from services.intake.disputes.complaint import refusals
 from shared.case.case import Case
 from shared.case.deadlines.limits import OVERALL_TIME_LIMIT_CODE, list_time_limits
 from shared.case.disputes.complaints import CaseComplaint, list_complaints
-from shared.case.disputes.grievances import Grievance, identify_matter, list_contestable_decisions
+from shared.case.disputes.grievances import REPEATABLE_DECISIONS, Grievance, identify_matter, list_contestable_decisions
 from shared.contracts.complaints import ComplaintSubject
 from shared.identity.roles import Role
 
@@ -56,14 +56,15 @@ def choose_complaint_subject(
     sent twice could become a complaint about something else.
 
     Clients that know of no reductions leave `about` out, so then a reduction is meant only if the other candidate is late.
+    A demand is chosen like a reduction.
     """
     matching = [
         grievance
         for grievance in list_contestable_decisions_or_delay(case, at, from_delivery=from_delivery)
         if about in (None, grievance.about)
     ]
-    reductions = [one for one in matching if one.about == "reduction" and reduction in (None, one.contested)]
-    matching = [one for one in matching if one.about != "reduction"]
+    reductions = [one for one in matching if one.about in REPEATABLE_DECISIONS and reduction in (None, one.contested)]
+    matching = [one for one in matching if one.about not in REPEATABLE_DECISIONS]
     is_too_late = all(one.complain_by and one.complain_by < at for one in matching)
     if (reduction and about is None) or (reductions and is_too_late):
         matching = reductions[:1]

@@ -1,16 +1,18 @@
-"""The printed announcement of a revocation or a reduction. It is typeset from the event, and the official signs the paper."""
+"""The printed announcement of a revocation, a demand or a reduction. It is typeset from the event, and signed on paper."""
 
 from typing import Any
 from uuid import UUID
 
 from fastapi import Request
 
+from services.intake.disputes.demand.documents import describe_demand
 from shared.case.case import Case
 from shared.case.disputes.reduction import find_hearing_on_grant
 from shared.case.disputes.revocation import GRANT_ANNOUNCEMENT_KIND
 from shared.case.events import CaseEvent
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.people.officials import load_official_name
+from shared.contracts.demands import DemandIntended
 from shared.contracts.recalculations import ReductionIntended
 from shared.contracts.revocations import RevocationIntended
 from shared.documents.calculations import add_calculation
@@ -65,6 +67,9 @@ async def load_announcement_document(
     day = case.calendar.to_local_date(intent.happened_at)
     common = build_hearing_values(case, day, intent.object_until) | {"signed": ()}
     specimen = is_demo_installation(request)
+    if isinstance(intent, DemandIntended):
+        values = describe_demand(case, intent, intent.debt, intent.reasons, official, intent.happened_at) | common
+        return PdfDocument(PRELIMINARY_DECISION_KIND, case.edition, day, values, specimen)
     if isinstance(intent, RevocationIntended):
         values = _describe_revocation(case, intent, official) | common
         return PdfDocument(PRELIMINARY_DECISION_KIND, case.edition, day, values, specimen)

@@ -4,6 +4,7 @@ from services.intake.disputes.revocation import handlers
 from shared.case.case import Case
 from shared.case.disputes.reduction import find_open_hearing_on_grant
 from shared.case.disputes.revocation import find_open_revocation_hearing, has_revocable_grant
+from shared.contracts.demands import DemandIntended
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.texts.languages import Language
@@ -20,6 +21,8 @@ def list_revocation_commands(case: Case, caller: Caller, language: Language) -> 
         presets = {"told_at": None} if case.registered.channel == "portal" else {}
         announce = CandidateCommand("intend-revocation", handlers.announce_revocation, path, presets)
         return [announce, drop] if find_open_hearing_on_grant(case) else [announce]
+    if isinstance(hearing.intent, DemandIntended):
+        return [drop]
     revoke = CandidateCommand(
         "revoke-grant",
         handlers.revoke_grant,

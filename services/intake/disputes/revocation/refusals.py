@@ -31,3 +31,9 @@ class RevocationNotHeardYet(Refused):
 
     is_temporary = True
     param_names = ("revoke_from",)
+
+
+class DemandNotInBalanceYet(Refused):
+    """The last demand has not reached the grant's balance, so what the recipient keeps is not known."""
+
+    is_temporary = True

@@ -21,6 +21,7 @@ from services.intake.identity.account.refusals import (
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_complaints
 from shared.case.loading import load_case
+from shared.case.money.demands import list_demands_to_lift
 from shared.case.money.payment_orders import find_contract_task
 from shared.case.money.payment_status import (
     ZERO_TENGE,
@@ -28,6 +29,7 @@ from shared.case.money.payment_status import (
     get_granted_benefit,
     get_latest_payment_change_per_recipient,
 )
+from shared.case.obligations.reviews import list_open_reviews
 from shared.contracts.intake import ApplicantErased
 from shared.contracts.money import Standing
 from shared.contracts.people import part_of
@@ -82,6 +84,8 @@ async def _has_active_grant(work: UnitOfWork, case: Case, account: Account) -> b
         rows = await work.load_events(part_of(case.application, part))
         share = get_latest_payment_change_per_recipient(rows, work.key_ring).get(account.account)
         return share is not None and _has_unsettled_payments(share.standing)
+    if list_open_reviews(case) or list_demands_to_lift(case):
+        return True
     if (gives := get_granted_benefit(case)) is None:
         return find_contract_task(case) is not None
     benefit_state, today = calculate_payment_status(case, gives), case.calendar.to_local_date(work.now)

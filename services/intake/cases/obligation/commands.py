@@ -1,0 +1,37 @@
+"""Request bodies of the commands on an obligation's review. The recipient reads every text in them."""
+
+from pydantic import Field
+
+from services.intake.cases.application.commands import ScanDigest
+from services.intake.cases.conversation.commands import MessageInputText
+from shared.case.entered_answers import AnswersByPath
+from shared.kernel.store.documents import MAX_FILES_PER_DOCUMENT
+from shared.web.commands import Command, PlausibleDate
+from shared.web.printed_text import PrintedText
+
+
+class ReportOnObligation(Command):
+    """A report. Its answers replace those of the review's earlier report, and its files are added."""
+
+    answers: AnswersByPath = Field({})
+    text: MessageInputText | None = None
+    scans: tuple[ScanDigest, ...] = Field(
+        (), max_length=MAX_FILES_PER_DOCUMENT, description="Files uploaded to `/applications/{application}/documents`"
+    )
+
+
+class AcceptObligationReport(Command):
+    """Confirms that the obligation is met for this review."""
+
+
+class ExplainObligationReview(Command):
+    """Returns the report, records a breach, or excuses or reopens the review."""
+
+    reason: PrintedText
+
+
+class ExtendObligation(Command):
+    """Moves the review's last day."""
+
+    until: PlausibleDate
+    reason: PrintedText

@@ -1,0 +1,82 @@
+"""The signed decision that makes a demand. It is stored as a PDF when the head makes it."""
+
+from datetime import datetime
+from decimal import Decimal
+from typing import Any
+
+from fastapi import Request
+
+from shared.case.case import Case
+from shared.case.disputes.remedies import describe_how_to_complain_in_document
+from shared.case.money.demands import DEMAND_DOCUMENT_KIND, Demand, find_first_stopped_day, list_demands
+from shared.case.people.officials import load_official_name
+from shared.contracts.demands import DemandIntended, RepaymentDemanded
+from shared.contracts.personal import Personal
+from shared.documents.decisions import build_signed_decision_values
+from shared.documents.hearing import add_objection_answers_to_refusal
+from shared.documents.issuing import DocumentIssuer, build_document_location
+from shared.documents.rendering import PdfDocument
+from shared.documents.values import format_date_in_case_time_zone, to_bilingual_text
+from shared.identity.roles import Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.display_names import get_participant_title
+from shared.texts.amounts import format_money
+from shared.texts.paragraphs import format_paragraph_reference
+from shared.web.documents import is_demo_installation
+from shared.web.documents_by_code import load_case_and_log_anonymous_access
+
+
+async def issue_demand(
+    work: UnitOfWork, issuer: DocumentIssuer, case: Case, decision: RepaymentDemanded, signature: str | None
+) -> None:
+    """Sign and store the decision, and record the demand with the document's verification code."""
+    document = _build_document(case, decision, await load_official_name(work, work.actor.account), issuer.specimens)
+    location = build_demand_location(case, len(list_demands(case)) + 1)
+    stored = await issuer.store_and_sign_document(work, case, document, location, signature)
+    codes = {DEMAND_DOCUMENT_KIND: stored.code}
+    work.record_integration_event(case.subject, decision.model_copy(update={"codes": codes}))
+
+
+def build_demand_location(case: Case, ordinal: int) -> str:
+    return build_document_location(DEMAND_DOCUMENT_KIND, case.application, version=ordinal)
+
+
+async def find_demand_by_code(request: Request, work: UnitOfWork, ordinal: int | None, application: str) -> PdfDocument:
+    case = await load_case_and_log_anonymous_access(request, work, application)
+    return await load_demand_document(request, work, case, list_demands(case)[(ordinal or 1) - 1])
+
+
+async def load_demand_document(request: Request, work: UnitOfWork, case: Case, demand: Demand) -> PdfDocument:
+    head = await load_official_name(work, demand.event.author)
+    return _build_document(case, demand.decision, head, is_demo_installation(request))
+
+
+def describe_demand(
+    case: Case, intent: DemandIntended, amount: str | None, reasons: Personal, head: str | None, at: datetime
+) -> dict[str, Any]:
+    """Return what the announcement and the decision both print."""
+    role = to_bilingual_text(get_participant_title(case.edition, Role.HEAD))
+    terms: dict[str, object] = {}
+    if amount and Decimal(amount):
+        terms["sum"] = format_money(amount)
+    if since := find_first_stopped_day(case, intent):
+        terms["stop_since"] = f"{since:%d.%m.%Y}"
+    if obligation := case.procedure.obligations_by_code.get(intent.obligation):
+        terms["obligation"] = to_bilingual_text(obligation.title)
+        if obligation.paragraph:
+            terms["paragraph"] = {one: format_paragraph_reference(obligation.paragraph, one) for one in ("kk", "ru")}
+    return build_signed_decision_values(case, reasons.text, head, role, at) | {"demand": terms}
+
+
+def _build_document(case: Case, decision: RepaymentDemanded, head: str | None, specimen: bool) -> PdfDocument:
+    at = decision.happened_at
+    intent = case.events[decision.announcement].body
+    assert isinstance(intent, DemandIntended)
+    values = {
+        **describe_demand(case, intent, decision.sum, decision.reasons, head, at),
+        "announced": format_date_in_case_time_zone(case, intent.happened_at),
+        "repay_by": format_date_in_case_time_zone(case, decision.repay_by),
+        "remedies": describe_how_to_complain_in_document(case, at, at),
+    }
+    document = PdfDocument(DEMAND_DOCUMENT_KIND, case.edition, case.calendar.to_local_date(at), values, specimen)
+    return add_objection_answers_to_refusal(document, case, decision.answers)

@@ -1,0 +1,18 @@
+// assumed: no act prints this form.
+#import "house.typ": *
+#show: paper.with("Талап қою туралы шешім · Решение о требовании № " + said.application, size: 10pt)
+
+#letterhead()
+#addressed()
+#titled([Талап қою туралы шешім], [Решение о требовании])
+
+Сіздің #said.received.kk № #said.application #claim.your-kk бойынша #named(said.service.kk) мемлекеттік қызметі аясында *сізге төмендегі талап қойылады.* Бұл ниет туралы хабарланған күн: #said.announced.kk.
+
+#ru[#claim.your-ru № #said.application #said.received.ru на государственную услугу #named(said.service.ru): *вам предъявляется следующее требование.* О намерении объявлено #said.announced.ru.]
+
+#demanded(said.demand, (both([Қайтарудың соңғы күні], [Последний день возврата]), pair(said.repay_by)))
+#if "sum" in said.demand { block(both([Аудару деректемелерін мекемеден біліңіз.], [Реквизиты для перевода узнайте в учреждении.])) }
+#caption([Себептері], [Причины])
+#quoted(said.reasons)
+#objections()
+#closing()
