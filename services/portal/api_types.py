@@ -162,7 +162,7 @@ class OpenComplaintResponse(TypedDict):
 @final
 class NextStepResponse(TypedDict):
     turn: Literal["applicant", "office", "nobody"]
-    action: Literal["object", "correct-documents", "bring-documents", "sign-contract", "replace-document", "answer-expert", "give-account"] | Literal["decide", "answer", "countersign", "answer-complaint", "pay", "give-goods"] | Literal["paid", "sent", "goods-given"]
+    action: Literal["object", "correct-documents", "bring-documents", "sign-contract", "replace-document", "answer-expert", "give-account", "repay", "report"] | Literal["decide", "answer", "countersign", "answer-complaint", "pay", "give-goods", "review-report"] | Literal["paid", "sent", "goods-given", "closed"]
     title: str
     how: str | None
     due: str | None
@@ -260,11 +260,12 @@ class ObjectionResponse(TypedDict):
 
 @final
 class HearingResponse(TypedDict):
-    about: Literal["refusal", "revocation", "reduction"]
+    about: Literal["refusal", "revocation", "reduction", "demand"]
     is_quashed: bool
     reduced_to: dict[str, str] | None
     added_debt: str | None
     debt: str | None
+    stop_since: str | None
     announcement: str
     state: Literal["open", "refused", "granted", "lapsed"]
     announced_at: str
@@ -640,6 +641,7 @@ class ApplicationStateResponse(TypedDict):
     messages: list[ApplicantMessageResponse]
     result: CaseOutcomeResponse | None
     contradictions: list[LegalContradictionResponse]
+    has_obligations: bool
     is_calculated: bool
 
 
@@ -1084,7 +1086,7 @@ class ConfirmationLineResponse(TypedDict):
 class ConfirmationResponse(TypedDict):
     id: str
     provider: str
-    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "write-off", "write-off-undone", "balance-correction", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-write-off", "contract-reversal", "contract-restoration", "departure", "raise"]
+    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "write-off", "write-off-undone", "balance-correction", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-write-off", "contract-reversal", "contract-restoration", "demand-lifting", "departure", "raise"]
     title: str
     state: Literal["waiting", "confirmed", "rejected", "replaced"]
     application: str | None
@@ -1160,7 +1162,7 @@ class ContractOrderResponse(TypedDict):
 @final
 class ContractEntryResponse(TypedDict):
     number: int
-    kind: Literal["paid", "returned", "repaid", "written-off"]
+    kind: Literal["paid", "returned", "repaid", "written-off", "given-back"]
     order: int | None
     sum: str
     on: str
@@ -1186,6 +1188,8 @@ class ContractMoneyResponse(TypedDict):
     due: str
     owed: str
     repaid: str
+    demanded: str
+    given_back: str
     written_off: str
     orders: list[ContractOrderResponse]
     entries: list[ContractEntryResponse]
@@ -1383,7 +1387,7 @@ class PaymentsOverviewResponse(TypedDict):
 class ConfirmationListItem(TypedDict):
     id: str
     provider: str
-    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "write-off", "write-off-undone", "balance-correction", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-write-off", "contract-reversal", "contract-restoration", "departure", "raise"]
+    kind: Literal["account", "cash", "sent-back", "sent-back-undone", "sent-back-confirmed", "payment", "repayment", "repayment-undone", "write-off", "write-off-undone", "balance-correction", "resumption", "lifting", "pay-list", "list-payment", "contract-account", "contract-cash", "contract-payment", "contract-return", "contract-repayment", "contract-write-off", "contract-reversal", "contract-restoration", "demand-lifting", "departure", "raise"]
     title: str
     state: Literal["waiting", "confirmed", "rejected", "replaced"]
     application: str | None
@@ -2654,7 +2658,7 @@ class ComplaintDecisionResponse(TypedDict):
 class ComplaintResponse(TypedDict):
     id: str
     number: str
-    about: Literal["decision", "stop", "revocation", "silence", "reduction"]
+    about: Literal["decision", "stop", "revocation", "silence", "reduction", "demand"]
     about_title: str
     state: Literal["registered", "passed-on", "decided"]
     text: str | None
@@ -2756,6 +2760,53 @@ class CaseNoteResponse(TypedDict):
 @final
 class CaseNotesResponse(TypedDict):
     items: list[CaseNoteResponse]
+
+
+@final
+class ObligationEntryResponse(TypedDict):
+    kind: Literal["reported", "entered", "extended"] | Literal["accepted", "returned", "breached", "excused", "reopened"]
+    title: str
+    at: str
+    text: str | None
+    answers: LaidOutAnswers | None
+    scans: list[str]
+
+
+@final
+class ObligationReviewResponse(TypedDict):
+    id: str
+    obligation: str
+    title: str
+    paragraph: str | None
+    number: int
+    count: int
+    state: Literal["waiting", "due", "returned", "handed-in", "breached", "met", "excused", "settled"]
+    state_title: str
+    is_closed: bool
+    is_overdue: bool
+    due: str | None
+    repay: str | None
+    entries: list[ObligationEntryResponse]
+
+
+@final
+class DemandResponse(TypedDict):
+    id: str
+    at: str
+    sum: str
+    repay_by: str | None
+    stopped_since: str | None
+    reasons: str | None
+    is_cancelled: bool
+    awaits_lifting: bool
+    paper: str
+
+
+@final
+class ObligationsResponse(TypedDict):
+    reviews: list[ObligationReviewResponse]
+    demands: list[DemandResponse]
+    given_back: str
 
 
 @final
@@ -3918,7 +3969,7 @@ class RegisterChoices(TypedDict):
 class ComplaintRegisterRow(TypedDict):
     id: str
     number: str
-    about: Literal["decision", "stop", "revocation", "silence", "reduction"]
+    about: Literal["decision", "stop", "revocation", "silence", "reduction", "demand"]
     application: str
     application_number: str
     applicant: str | None
@@ -4221,6 +4272,7 @@ class ApplicationStateForOfficialResponse(TypedDict):
     messages: list[ApplicantMessageResponse]
     result: CaseOutcomeResponse | None
     contradictions: list[LegalContradictionResponse]
+    has_obligations: bool
     is_calculated: bool
     executor: Official | None
     withheld: bool
@@ -4231,7 +4283,7 @@ class ApplicationStateForOfficialResponse(TypedDict):
 @final
 class NoticeDeliveryResponse(TypedDict):
     id: str
-    kind: Literal["refusal-hearing", "revocation-hearing", "reduction-hearing", "decision", "stop", "reduction", "revocation", "closure", "complaint-answer", "debt", "documents", "expert-question", "invitation-to-sign", "account", "benefit-end"]
+    kind: Literal["refusal-hearing", "revocation-hearing", "reduction-hearing", "decision", "stop", "reduction", "revocation", "closure", "complaint-answer", "debt", "documents", "expert-question", "invitation-to-sign", "account", "benefit-end", "demand-hearing", "demand", "report"]
     title: str
     sent_at: str
     outcomes: dict[str, Literal["accepted", "delivered", "no-address", "failed"]]
@@ -4314,7 +4366,7 @@ class WebOperationsFactShown(TypedDict):
 @final
 class NoticeToHandOver(TypedDict):
     id: str
-    kind: Literal["refusal-hearing", "revocation-hearing", "reduction-hearing", "decision", "stop", "reduction", "revocation", "closure", "complaint-answer", "debt", "documents", "expert-question", "invitation-to-sign", "account", "benefit-end"]
+    kind: Literal["refusal-hearing", "revocation-hearing", "reduction-hearing", "decision", "stop", "reduction", "revocation", "closure", "complaint-answer", "debt", "documents", "expert-question", "invitation-to-sign", "account", "benefit-end", "demand-hearing", "demand", "report"]
     title: str
     sent_at: str
     outcomes: dict[str, Literal["accepted", "delivered", "no-address", "failed"]]
@@ -4384,7 +4436,7 @@ class WorkQueueTaskResponse(TypedDict):
     title: str
     step: str
     step_title: str
-    kind: Literal["register", "assign", "check", "send", "bring", "examine", "pass-on", "inquire", "report", "compute-income", "convene", "sit", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "determine", "pay", "prepare-result", "sign-result", "register-result", "issue", "sign-contract", "notify", "pass_on_complaint", "answer_complaint", "resume_benefit", "carry_out", "decide_revocation", "review_early_decision"]
+    kind: Literal["register", "assign", "check", "send", "bring", "examine", "pass-on", "inquire", "report", "compute-income", "convene", "sit", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "determine", "pay", "prepare-result", "sign-result", "register-result", "issue", "sign-contract", "notify", "pass_on_complaint", "answer_complaint", "resume_benefit", "carry_out", "review_obligation", "decide_breach", "decide_revocation", "review_early_decision"]
     part: str | None
     role: Literal["applicant", "representative", "chancellery", "head", "executor", "institute-head", "institute-expert", "secretary", "member", "chair", "financial-agency", "site-commission", "district-department", "registry-officer", "evaluator", "evaluated-body", "reporter", "operator", "auditor", "system", "agency", "payer"]
     role_name: str
@@ -5406,6 +5458,8 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/intake/v1/applications/{application}/messages"], /, *, application: PathValue) -> ConversationResponse: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/applications/{application}/notes"], /, *, application: PathValue) -> CaseNotesResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/intake/v1/applications/{application}/obligations"], /, *, application: PathValue, after: QueryValue = None) -> ObligationsResponse: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/applications/{application}/people"], /, *, application: PathValue, unit: QueryValue = None, page: QueryValue = None) -> BenefitRecipientPageResponse: ...
         @overload

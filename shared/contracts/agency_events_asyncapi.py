@@ -64,6 +64,8 @@ EXAMPLE_DATA: dict[type[AgencyEventData], dict[str, Any]] = {
     feed.PaymentRecordedData: {**_EXAMPLE_CASE_FIELDS, **_EXAMPLE_SUM},
     feed.RepaymentRecordedData: {**_EXAMPLE_CASE_FIELDS, **_EXAMPLE_SUM},
     feed.RepaymentCancelledData: {**_EXAMPLE_CASE_FIELDS, **_EXAMPLE_SUM},
+    feed.RepaymentDemandedData: {**_EXAMPLE_CASE_FIELDS, **_EXAMPLE_SUM},
+    feed.DemandLiftedData: {**_EXAMPLE_CASE_FIELDS, **_EXAMPLE_SUM},
     feed.GrantStoppedData: {**_EXAMPLE_CASE_FIELDS, "since": "2019-12-01"},
     feed.GrantResumedData: {**_EXAMPLE_CASE_FIELDS, "since": "2019-12-01"},
     feed.GrantRecalculatedData: {**_EXAMPLE_CASE_FIELDS, **_EXAMPLE_SUM},

@@ -8,7 +8,6 @@ from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
 
-from shared.case.award import PROTOCOL_STEP_KINDS
 from shared.case.case import Case
 from shared.case.delivery.record import find_delivery, find_latest_record
 from shared.case.delivery.requests import (
@@ -26,6 +25,7 @@ from shared.case.events import CaseEvent
 from shared.case.money.demands import list_standing_demands
 from shared.case.obligations.reviews import find_review
 from shared.case.successors import find_decision_cancelled_event
+from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.contracts.commission import CaseClosed
 from shared.contracts.delivery import EarlyDecisionKept, NoticeHandedOver
 from shared.contracts.intake import ApplicationRefused, PapersBrought

@@ -243,7 +243,7 @@ anew-earlier-case: {kk: "Бұрынғы іс: №\u00a0{}", ru: "Прежнее 
 benefit-replaced: {kk: "Жаңа шешіммен ауыстырылды", ru: "Заменено новым решением", en: "Replaced by a new decision"}
 paper-cancelled: {kk: "Құжат түпнұсқа, бірақ ондағы шешімнің күші жойылған: {}.", ru: "Документ подлинный, но решение в нём отменено ({}).", en: "The document is genuine, but its decision was cancelled on {}."}
 paper-revoked: {kk: "Құжат түпнұсқа, бірақ ол бойынша берілгеннің күші жойылған.", ru: "Документ подлинный, но назначенное по нему отменено.", en: "The document is genuine, but its grant was cancelled."}
-paper-quashed: {kk: "Құжат түпнұсқа, бірақ ондағы шешім шағым бойынша алынып тасталған.", ru: "Документ подлинный, но решение в нём отменено по жалобе.", en: "The document is genuine, but its decision has been undone."}
+paper-quashed: {kk: "Құжат түпнұсқа, бірақ ондағы шешім алынып тасталған.", ru: "Документ подлинный, но решение в нём отменено.", en: "The document is genuine, but its decision has been undone."}
 paper-replaced-by: {kk: "Оны №\u00a0{} істегі шешім ауыстырады. Құжаттың өзі өзгертілмейді.", ru: "Его заменяет решение по делу №\u00a0{}. Сам документ не изменяется.", en: "The decision in the case {} replaces it. The document itself does not change."}
 anew-added-sum: {kk: "жаңа шешім {} қосты", ru: "новое решение добавило {}", en: "the new decision added {}"}
 revocation-debt: {kk: "Осы хабарламаға дейін жіберілгеннен қайтарылатын ең көп сома", ru: "Из отправленного до этого сообщения придётся вернуть не более", en: "The most to repay of what was sent before this announcement"}

@@ -173,12 +173,6 @@ def find_review(case: Case, obligation: str, number: int | None) -> ObligationRe
     return next((one for one in list_reviews(case) if (one.obligation.code, one.number) == (obligation, number)), None)
 
 
-def list_last_days(case: Case) -> list[tuple[Obligation, date | None]]:
-    """Return the obligations that apply, even before the contract is signed. A day that is not known yet is None."""
-    calculator = create_obligation_calculator(case, collect_answers_of_grant(case))
-    return [(one, _find_last_day(calculator, one)) for one in list_applying_obligations(calculator)]
-
-
 def list_report_file_digests(case: Case) -> list[str]:
     reports = (event.body for event in case.events.values() if isinstance(event.body, ObligationReported))
     return [digest for report in reports for digest in report.scans]

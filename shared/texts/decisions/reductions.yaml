@@ -18,7 +18,7 @@ commands:
 
 problems:
   reduction-awaits-revocation:
-    title: {kk: "Шешімнің күшін жою туралы тыңдау жүріп жатыр", ru: "Идёт заслушивание об отмене решения", en: "The cancellation of the grant is being heard"}
+    title: {kk: "Шешімнің күшін жою немесе ақшаны қайтару туралы тыңдау жүріп жатыр", ru: "Идёт заслушивание об отмене решения или о возврате денег", en: "A cancellation of the grant or a demand to repay is being heard"}
     fix:
       kk: "Төлемді басшы осы тыңдауды аяқтағаннан кейін азайтуға болады."
       ru: "Уменьшить выплату можно после того, как руководитель завершит это заслушивание."
