@@ -25,7 +25,8 @@ DEMO_USER_BY_ACTION_WITHOUT_STEP = {
     "exclude": "secretary",
     "name-experts": "institute-head",
     "conclude": EXPERT_USERNAMES[0],
-    "pay-contract": "executor",
+    **dict.fromkeys(("pay-contract", "accept-report", "record-breach", "repay"), "executor"),
+    **dict.fromkeys(("intend-demand", "demand-repayment"), "head"),
 }
 """Which demo user performs each action for which the procedure names no role, such as withdrawing."""
 DEMO_USERS_BY_GROUP_ACTION = {
@@ -35,7 +36,7 @@ DEMO_USERS_BY_GROUP_ACTION = {
     "score": COMMISSION_MEMBER_USERNAMES,
     "sign-protocol": COMMISSION_MEMBER_USERNAMES,
 }
-APPLICANT_REQUEST_ACTIONS = ("object", "waive-hearing", "complain")
+APPLICANT_REQUEST_ACTIONS = ("object", "waive-hearing", "complain", "hand-in-report")
 """The script actions in which the applicant sends a written request, online or through the clerk."""
 
 

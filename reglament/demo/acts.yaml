@@ -51,3 +51,9 @@ register.with-rivals: {kk: "Өтініш конкурсқа бәсекелест
 pay.benefit: {kk: "Тиесілі ақша төленеді", ru: "Выплачивают то, что причитается", en: "The money that is due is paid"}
 not-allowed: {kk: "{action}, бірақ жүйе бұған жол бермейді", ru: "{action}, но система этого не допускает", en: "{action}, but the system does not allow it"}
 not-allowed.not-heard-yet: {kk: "Бас тартуға әлі ерте: өтініш берушіні тыңдау мерзімі өтпегендіктен, жүйе жол бермейді", ru: "Отказывать ещё рано: срок заслушивания не истёк, и система этого не допускает", en: "It is too early to refuse: the hearing still runs, so the system does not allow it"}
+hand-in-report: {kk: "Алушы есеп тапсырады", ru: "Получатель сдаёт отчёт", en: "The recipient hands in the report"}
+accept-report: {kk: "Орындаушы есепті қабылдайды", ru: "Исполнитель принимает отчёт", en: "The executor accepts the report"}
+record-breach: {kk: "Орындаушы бұзушылықты тіркейді", ru: "Исполнитель фиксирует нарушение", en: "The executor records a breach"}
+intend-demand: {kk: "Басшы ақшаның бір бөлігін қайтаруды талап ететінін хабарлайды", ru: "Руководитель сообщает, что потребует вернуть часть денег", en: "The head announces a demand for a part of the money"}
+demand-repayment: {kk: "Басшы тыңдаудан кейін қайтаруды талап етеді", ru: "После заслушивания руководитель требует возврата", en: "After the hearing, the head demands the money back"}
+repay: {kk: "Орындаушы қайтарылған ақшаны тіркейді", ru: "Исполнитель записывает возврат денег", en: "The executor records the repayment"}

@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Iterator, Sequence
+from decimal import Decimal
 from typing import Any
 
 from reglament.client.client import Client
@@ -79,6 +80,7 @@ def build_example_case_json_output(
         "payments": _list_paid_amounts(chain),
         "pay_by": state["given"] and state["given"]["pay_by"] and state["given"]["pay_by"]["due"],
         "reserved": script.get("reserved"),
+        "obligations": script.get("obligations"),
         "refusals": script.get("refusals", []),
         "cabinet": {"status": state["status"]["code"], "timeline": state["timeline"]},
         "seconds": round(seconds, 2),
@@ -125,6 +127,7 @@ def compare_case_with_expected_result(
         *differences,
         *_compare_actions_with_expected(chain, expect, zone),
         *_compare_optional_expectations(result, expect, zone),
+        *_compare_obligations(result, expect, zone),
     ]
 
 
@@ -174,6 +177,17 @@ def _compare_optional_expectations(result: dict[str, Any], expect: ExpectedCaseR
     if expect.left is not None:
         pairs.append(("left", result["ranking"] and result["ranking"]["left"], f"{expect.left:.2f}"))
     yield from (f"{name} {actual}, expected {wanted}" for name, actual, wanted in pairs if actual != wanted)
+
+
+def _compare_obligations(result: dict[str, Any], expect: ExpectedCaseResult, zone: str) -> Iterator[str]:
+    for key, wanted in expect.obligations.model_dump(exclude_none=True).items() if expect.obligations else ():
+        actual = result["obligations"][key]
+        if isinstance(wanted, Decimal):
+            wanted = f"{wanted:.2f}"
+        elif key != "state":
+            actual, wanted = actual and actual[:16], _format_time_to_the_minute(wanted, zone)
+        if actual != wanted:
+            yield f"obligations: {key} {actual}, expected {wanted}"
 
 
 def _format_time_to_the_minute(local_time: str, zone: str) -> str:

@@ -18,6 +18,7 @@ from reglament.demo.expertise_actions import ExpertiseActions
 from reglament.demo.hearing_actions import HearingActions
 from reglament.demo.intake_actions import IntakeActions
 from reglament.demo.legal_clock import are_overdue_steps_escalated
+from reglament.demo.obligation_actions import ObligationActions
 from reglament.demo.policies import enable_policies_temporarily
 from reglament.demo.result_actions import ResultActions
 from reglament.demo.scripted_case import ScriptedCase
@@ -60,6 +61,7 @@ class ExampleCaseDriver(ScriptedCase):
         self.intake, self.expertise = IntakeActions(self, self.hearing), ExpertiseActions(self)
         self.competition, self.results = CompetitionActions(self), ResultActions(self, self.hearing)
         self.sittings = SittingActions(self, self.hearing, self.competition)
+        self.obligations = ObligationActions(self, self.hearing)
 
     async def play_all_actions(self) -> dict[str, Any]:
         """Perform every action in the example case's script, and return the case's final state as the applicant sees it.
@@ -75,6 +77,9 @@ class ExampleCaseDriver(ScriptedCase):
             for act in self.example_case.acts:
                 state = await self.perform_action(act)
                 self.seen(state)
+        if self.example_case.expect.obligations:
+            result = {"obligations": await self.obligations.describe_result()}
+            state = state | {"script": state.get("script", {}) | result}
         if reserved_before is not None and (reserved := await self._fetch_reserved_budget()) is not None:
             return state | {"script": state.get("script", {}) | {"reserved": f"{reserved - reserved_before:.2f}"}}
         return state
@@ -175,6 +180,12 @@ class ExampleCaseDriver(ScriptedCase):
             "decide-complaint": self.complaints.decide_complaint,
             "score": self.competition.score_competing_applications,
             "exclude": self.competition.exclude_application,
+            "hand-in-report": self.obligations.hand_in_report,
+            "accept-report": self.obligations.accept_report,
+            "record-breach": self.obligations.record_breach,
+            "intend-demand": self.obligations.announce_demand,
+            "demand-repayment": self.obligations.demand_repayment,
+            "repay": self.obligations.record_repayment,
             "overdue": self.wait_for_escalation,
         }
 

@@ -42,7 +42,7 @@ def _describe_hearing_complaint_and_ranking(hearing: dict[str, Any] | None, scri
         yield f"{refusal['do']} at {_format_time(refusal['at'])} is refused, as expected: {refusal['says']}"
     if hearing:
         until, earliest = _format_time(hearing["object_until"]), _format_time(hearing["refuse_from"])
-        yield f"Hearing: objections until {until}, refusal from {earliest}"
+        yield f"Hearing: objections until {until}, {hearing.get('about', 'refusal')} from {earliest}"
     if complaint := script.get("complaint"):
         last_day = complaint["complain_by"] and f"{datetime.fromisoformat(complaint['complain_by']):%d.%m.%Y}"
         timing = f"{'late' if complaint['late'] else 'in time'} (last day {last_day}), " if last_day else ""

@@ -11,7 +11,9 @@ from reglament.examples.format import (
     BACKDATABLE_ACTIONS,
     CASE_OUTCOME_BY_ENDING_ACTION,
     COMPLAINT_OUTCOMES,
+    DEMAND_ACTIONS,
     EXCLUDE_ACTION,
+    REPORT_ACTIONS,
     RUNNING_CASE_OUTCOME,
     SCORE_ACTION,
     ExampleCase,
@@ -116,12 +118,28 @@ def _check_scripted_action(act: ScriptedCaseAction, procedure: Procedure) -> Ite
         yield "do", f"give the outcome of {act.do}: {' or '.join(outcomes)}"
     if act.outcome is not None and act.outcome not in outcomes:
         yield "outcome", f"{act.do} cannot have the outcome {act.outcome}; write {' or '.join(outcomes) or 'none'}"
-    if act.amount is not None and (act.do != "register" or not procedure.form.has_field("amount")):
+    if act.do in (*REPORT_ACTIONS, *DEMAND_ACTIONS):
+        yield from _check_action_after_grant(act, procedure)
+    elif act.amount is not None and (act.do != "register" or not procedure.form.has_field("amount")):
         yield "amount", "only register takes an amount, and only if the form asks for one"
     if act.do == "sign-contract" and steps and act.party not in steps[0].parts:
         yield "party", f"name who signs, one of: {', '.join(steps[0].parts)}"
     if act.stated and act.do not in BACKDATABLE_ACTIONS:
         yield "stated", f"only these actions can be backdated: {', '.join(BACKDATABLE_ACTIONS)}"
+
+
+def _check_action_after_grant(act: ScriptedCaseAction, procedure: Procedure) -> Iterator[tuple[str, str]]:
+    if act.do in REPORT_ACTIONS and not procedure.obligations:
+        yield "do", "this procedure has no obligations"
+    elif act.step and act.step not in procedure.obligations_by_code:
+        yield (
+            "step",
+            f"there is no obligation {act.step}; there are: {', '.join(procedure.obligations_by_code) or 'none'}",
+        )
+    if act.do in REPORT_ACTIONS and act.amount is not None:
+        yield "amount", "a report states its sums in `answers`"
+    if act.do == "repay" and act.amount is None:
+        yield "do", "give the amount that is repaid"
 
 
 def _check_form_can_be_filled(_: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
@@ -141,8 +159,10 @@ def _check_typed_answers(example_case: ExampleCase, procedure: Procedure) -> Ite
         if entered.figure not in (known := load_reference_amounts()):
             yield RegulationFault(("figures", i, "figure"), f"write one of: {', '.join(known)}")
     for i, act in enumerate(example_case.acts):
-        if act.answers is not None and act.do not in ("register", *STEP_KINDS_WITH_ANSWERS):
-            yield RegulationFault(("acts", i, "answers"), "only register, check and report take answers")
+        if act.answers is not None and act.do not in ("register", "hand-in-report", *STEP_KINDS_WITH_ANSWERS):
+            yield RegulationFault(
+                ("acts", i, "answers"), "only register, check, report and hand-in-report take answers"
+            )
         flat = flatten_answers(procedure.form, act.answers or {})
         for fault in flat.faults:
             message = f"{fault.path}: write rows as a list of mappings, and a number with a fraction in quotes"

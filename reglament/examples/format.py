@@ -7,6 +7,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import AfterValidator, Field, JsonValue
 
+from shared.case.obligations.reviews import ReviewState
 from shared.case.policies import Policy
 from shared.procedure.basics import Code, RegulationModel
 from shared.procedure.format import TrilingualName
@@ -27,7 +28,16 @@ COMPLAINT_ACTIONS = ("complain", "decide-complaint")
 COMPLAINT_OUTCOMES = ("cancelled", "dismissed", "unconsidered")
 SCORE_ACTION = "score"
 EXCLUDE_ACTION = "exclude"
-ACTIONS_OUTSIDE_PROCEDURE_STEPS = (*HEARING_ACTIONS, *COMPLAINT_ACTIONS, SCORE_ACTION, EXCLUDE_ACTION)
+REPORT_ACTIONS = ("hand-in-report", "accept-report", "record-breach")
+DEMAND_ACTIONS = ("intend-demand", "demand-repayment", "repay")
+ACTIONS_OUTSIDE_PROCEDURE_STEPS = (
+    *HEARING_ACTIONS,
+    *COMPLAINT_ACTIONS,
+    *REPORT_ACTIONS,
+    *DEMAND_ACTIONS,
+    SCORE_ACTION,
+    EXCLUDE_ACTION,
+)
 RUNNING_CASE_OUTCOME = "in-progress"
 """The value of `expect.outcome` for an example case that is still open when its script ends."""
 BACKDATABLE_ACTIONS = ("check", "draw-protocol", "approve-protocol")
@@ -73,14 +83,15 @@ class ScriptedCaseAction(RegulationModel):
 
     - `do`: a kind of procedure step, or something that people do beside the steps, such as withdraw or complain. The
       value `overdue` only waits until the overdue steps have been escalated.
-    - `step`: the code of the step, if the procedure has several steps of that kind.
+    - `step`: the code of the step, if the procedure has several steps of that kind. For a report or a demand, the
+      code of the obligation.
     - `stated`: when the action really happened, if it is recorded later.
     - `counter`: where the application is registered, if there are several such places.
     - `what`: the benefit that is proposed or granted.
     - `count`: the quantity of that benefit.
-    - `amount`: the sum that the application asks for.
-    - `answers`: answers to the typed fields of `register`, `check` or `report`, with rows as lists. Without it, the demo
-      invents them.
+    - `amount`: the sum that the application asks for, or that is demanded or repaid.
+    - `answers`: answers to the typed fields of `register`, `check`, `report` or `hand-in-report`, with rows as lists.
+      Without it, the demo invents them.
     - `refused_with`: the error code with which the action must be refused. The script then goes on.
     """
 
@@ -164,6 +175,20 @@ class ExpectedComplaint(RegulationModel):
     answer_by: LocalTime | None = None
 
 
+class ExpectedObligations(RegulationModel):
+    """What an example case expects after the grant. Omitted fields are not compared.
+
+    `report_by` and `state` are those of the last review, and `repay_by` is that of the last demand. `demanded` adds up
+    the demands that stand.
+    """
+
+    report_by: LocalTime | None = None
+    state: ReviewState | None = None
+    demanded: Tenge | None = None
+    repay_by: LocalTime | None = None
+    owed: Tenge | None = None
+
+
 class ExpectedPlace(RegulationModel):
     """One expected row of a ranking. `name` names a competing application, and is omitted for the example's own."""
 
@@ -191,6 +216,7 @@ class ExpectedCaseResult(RegulationModel):
     pay_by: LocalTime | None = None
     payments: tuple[Tenge, ...] | None = None
     reserved: Tenge | None = None
+    obligations: ExpectedObligations | None = None
 
 
 class ExampleCase(RegulationModel):

@@ -3,9 +3,11 @@
 from datetime import UTC, datetime
 from uuid import UUID, uuid4
 
+from shared.case.money.demands import list_demands
 from shared.contracts.commission import GrantStopped
 from shared.contracts.common import CaseFact
 from shared.contracts.complaints import ComplaintDecided, ComplaintOutcome, ComplaintRegistered, ComplaintSubject
+from shared.contracts.demands import DemandIntended, DemandWithdrawn, RepaymentDemanded
 from shared.contracts.personal import Personal
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.contracts.revocations import GrantRevoked
@@ -23,6 +25,23 @@ async def _deliver(office: CommissionDriver, application: UUID, event: CaseFact)
 async def revoke(office: CommissionDriver, application: UUID) -> None:
     reasons = Personal(person=(await office.load_case(application)).person, text="-")
     await _deliver(office, application, GrantRevoked(happened_at=AT, announcement=uuid4(), reasons=reasons))
+
+
+async def demand_part(office: CommissionDriver, application: UUID) -> None:
+    reasons = Personal(person=(await office.load_case(application)).person, text="-")
+    times = dict.fromkeys(("happened_at", "told_at", "object_until", "revoke_from"), AT)
+    await _deliver(office, application, DemandIntended(ground="", reasons=reasons, debt="100.00", **times))
+    events = (await office.load_case(application)).events.values()
+    [announcement] = [event.id for event in events if isinstance(event.body, DemandIntended)]
+    decision = RepaymentDemanded(happened_at=AT, announcement=announcement, sum="100.00", repay_by=AT, reasons=reasons)
+    await _deliver(office, application, decision)
+
+
+async def withdraw_demand(office: CommissionDriver, application: UUID) -> None:
+    [demand] = list_demands(await office.load_case(application))
+    await _deliver(
+        office, application, DemandWithdrawn(happened_at=AT, demand=demand.id, reason=demand.decision.reasons)
+    )
 
 
 async def complain(office: CommissionDriver, application: UUID, about: ComplaintSubject) -> ComplaintRegistered:

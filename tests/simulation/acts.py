@@ -7,6 +7,7 @@ from typing import Any
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import PublishedEdition, parse_edition
 from tests.procedure.builders import BLANK_NAMES, build_action
+from tests.simulation.model.law import RANKED_KINDS
 from tests.support.law_today import shorten_hardship, take_over_procedure
 
 PROVIDER = "simulated"
@@ -17,11 +18,12 @@ SOURCE_BY_KIND = {
     "list": "sozak-2015/memorial-days",
     "competition": "example-2026/competition",
     "grant": "karaganda-2019/innovation-projects",
+    "innovation": "example-grants-2026/innovation",
 }
 """A `direct` benefit is decided by the head without a sitting, so a history reaches its payments in three commands.
 
 Its `four-months` runs on into the next year. A `calculated` benefit runs for four months too, so that it has
-provisional ones.
+provisional ones. It and an `innovation` grant oblige the recipient to report.
 """
 FEE_STEP = "fee"
 CALLS = (
@@ -45,7 +47,8 @@ def build_edition(kind: str) -> PublishedEdition:
     if kind == "calculated":
         act |= {"template": False, "in_force": {"since": "2026-01-01", "assumed": True}}
         _shorten_targeted_assistance(procedure)
-    if kind == "competition":
+        _add_obligation(procedure)
+    if kind in RANKED_KINDS:
         procedure["calls"]["announced"] = [procedure["calls"]["announced"][0] | call for call in CALLS]
     if kind == "grant":
         _add_requests_for_documents(procedure)
@@ -64,6 +67,13 @@ def _shorten_targeted_assistance(procedure: dict[str, Any]) -> None:
     procedure["actions"] = [register, income, decision, notice]
     procedure["refusal_grounds"] = [ground for ground in procedure["refusal_grounds"] if "shown_by" not in ground]
     procedure["gives"]["what"][0]["until"] = "add_months(received, 3)"
+
+
+def _add_obligation(procedure: dict[str, Any]) -> None:
+    misspent = {"code": "misspent", "type": "tenge", "title": BLANK_NAMES, "entered_in": "use"}
+    procedure["form"]["fields"].append(misspent)
+    terms = {"until": "add_months(paid, 2)", "breach": "misspent > 0", "repay": "misspent", "stop": "contract-ended"}
+    procedure["obligations"] = [{"code": "use", "title": BLANK_NAMES, "every": "year", "assumed": True, **terms}]
 
 
 def _add_requests_for_documents(procedure: dict[str, Any]) -> None:

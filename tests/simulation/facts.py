@@ -13,10 +13,14 @@ from uuid import uuid5
 
 from shared.case.case import Case
 from shared.case.disputes.complaints import CaseComplaint, is_benefit_resumption_awaited, list_complaints
+from shared.contracts.demands import DemandApplied, DemandWithdrawn, RepaymentDemanded
+from shared.contracts.obligations import ObligationReviewed
+from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.store.event_store import EventRow
 from tests.simulation.exclusions import Exclusions
 from tests.simulation.forms import PEOPLE
+from tests.simulation.model.law import RANKED_KINDS
 from tests.simulation.model.ledger import Fact
 from tests.simulation.model.oracle import Oracle
 from tests.simulation.moves import Move
@@ -38,6 +42,10 @@ FACT_BY_COMMAND = {
     "recalculate-list": "recalculate_list",
     "undo-reduction": "undo_reduction",
     "undo-write-off": "undo_write_off",
+    **dict.fromkeys(("hand-in-report", "enter-report"), "hand_in_report"),
+    **dict.fromkeys(("intend-demand", "intend-demand-for-breach"), "announce_demand"),
+    **dict.fromkeys(("record-voluntary-return", "record-voluntary-contract-return"), "return_voluntarily"),
+    "reverse-contract-entry": "reverse_contract_entry",
 }
 FACT_BY_EVENT = {
     "ApplicationDecided": "vote",
@@ -54,9 +62,19 @@ FACT_BY_MONEY_EVENT = {
     "MoneyReturned": "repay",
     "RepaymentCancelled": "cancel_repayment",
 }
-MONEY_FIELDS = ("sum", "payment", "month", "months")
+MONEY_FIELDS = ("sum", "payment", "month", "months", "repayment")
+DEMAND_EVENTS = (
+    "ObligationReviewed",
+    "RepaymentDemanded",
+    "DemandApplied",
+    "DemandWithdrawn",
+    "ContractBalanceChanged",
+)
 LIST_EVENTS = ("PeopleListed", "PeopleGranted", "ListPaid", "ShareChanged")
-COMMANDS_THAT_MAY_WAIT = ("take-stop-back", "lift-circumstance", "draw-pay-list", "record-payment", "undo-write-off")
+COMMANDS_THAT_MAY_WAIT = (
+    "take-stop-back", "lift-circumstance", "draw-pay-list", "record-payment", "undo-write-off",
+    "record-voluntary-return", "record-voluntary-contract-return", "reverse-contract-entry",
+)  # fmt: skip
 JUDGED_FACTS = ("grant", "recalculate", "resume", "undo_reduction")
 PROCEDURAL_REFUSALS = {
     "invalid-input", "named-twice", "unknown-help",
@@ -93,10 +111,16 @@ class Reporter:
     _share_by_entitlement: dict[str, str] = field(default_factory=dict)
     _time_by_recalculation: dict[str, str] = field(default_factory=dict)
     _is_raising_to_figures: bool = False
+    _was_settled: bool = True
+    _demanded_sums: list[Decimal] = field(default_factory=list)
     _seen_events: int = 0
 
     def __post_init__(self) -> None:
         self.tell("enter_poverty_line", since=str(self.world.today), tenge=POVERTY_LINES[0])
+
+    @property
+    def may_undoing_wait(self) -> bool:
+        return self.was_four_eyes_on or self.is_budget_cut
 
     def tell(self, name: str, case: str = "", /, is_late: bool = False, **body: Any) -> None:
         (self.oracle.send if is_late else self.oracle.accept)(Fact(name, self.world.today, case, body))
@@ -123,6 +147,7 @@ class Reporter:
     async def report_command(self, move: Move, offer: Json, body: Json) -> None:
         fact = self._build_fact(move, offer, body)
         self.exclusions.note_command(move.do, fact.case, body)
+        fact = await self._follow_demand_command(move, fact)
         if move.do in COMMANDS_THAT_MAY_WAIT and self.was_four_eyes_on and await self._note_new_requests(fact):
             return
         match move.do:
@@ -148,6 +173,19 @@ class Reporter:
                 self.oracle.send(fact)
             case _ if fact.name:
                 self.oracle.accept(fact)
+
+    async def _follow_demand_command(self, move: Move, fact: Fact) -> Fact:
+        """Return the fact, which for a reversal states the contract's entry."""
+        amount = Decimal(fact.body.get("sum") or 0) if "demand" in move.do else Decimal(0)
+        if move.do == "demand-repayment":
+            self._demanded_sums.append(amount)
+        if amount and self._was_settled:
+            self.oracle.compare(replace(fact, name="announcement", body={"sum": amount}))
+        if move.do != "reverse-contract-entry":
+            return fact
+        path = f"{COMMISSION}/contracts/{self.world.cases[fact.case].id}/money"
+        entries = (await self.world.office.find("official", path))["entries"]
+        return replace(fact, body=next(entry for entry in entries if entry["number"] == fact.body["entry"]))
 
     async def _has_ended_hearing(self, name: str) -> bool:
         """A reduction that has been heard is decided, even if the form asks to announce it."""
@@ -178,11 +216,12 @@ class Reporter:
                 await (self._report_list_event if row.type in LIST_EVENTS else self._report_event)(case, row, data)
         self._seen_events = len(system.network.published)
         self._payment_entered_on = None
+        self._was_settled = system.is_settled
         if not system.is_settled:
             self.oracle.deliver_some()
             return
         self._is_raising_to_figures = False
-        may_wait = self.was_four_eyes_on or self.is_budget_cut
+        may_wait = self.may_undoing_wait
         self.oracle.deliver_all(await self._list_waiting_complaints(may_wait), may_wait)
 
     async def _list_waiting_complaints(self, may_wait: bool) -> set[str]:
@@ -200,7 +239,7 @@ class Reporter:
         return loaded, next(one for one in list_complaints(loaded) if str(one.registered.complaint) == key)
 
     async def _report_event(self, case: KnownCase, row: EventRow, data: Json) -> None:
-        if case.kind == "competition" and row.type in ("ApplicationScheduled", "ApplicationDecided"):
+        if case.kind in RANKED_KINDS and row.type in ("ApplicationScheduled", "ApplicationDecided"):
             self.exclusions.check_event(case.name, (await self.world.load(case)).events[row.id].body)
         if row.type == "ApplicationRegistered":
             if earlier := self.world.find_case(data.get("anew_of")):
@@ -221,6 +260,24 @@ class Reporter:
                 self.tell("apply_corrected_figures", case.name)
         elif row.type.startswith("Complaint"):
             await self._report_complaint(case, row, data["complaint"])
+        elif row.type in DEMAND_EVENTS:
+            await self._report_demand_event(case, row)
+
+    async def _report_demand_event(self, case: KnownCase, row: EventRow) -> None:
+        match (await self.world.load(case, row.source_service)).events[row.id].body:
+            case ObligationReviewed(outcome="accepted" | "breached", repay=repay) if self._was_settled:
+                self.oracle.compare(Fact("review", self.world.today, case.name, {"repay": Decimal(repay or 0)}))
+            case RepaymentDemanded():
+                self.tell("demand", case.name, id=str(row.id), sum=self._demanded_sums.pop(0))
+            case DemandApplied(demand=demand, is_lifted=is_lifted):
+                self.tell("lift_demand" if is_lifted else "apply_demand", case.name, id=str(demand))
+            case DemandWithdrawn(demand=demand):  # It suspends the debt like a won complaint.
+                key = str(demand)
+                self.tell("cancel_demand", case.name, id=key)
+                self.tell("complain", case.name, complaint=key, about="demand", id=key)
+                self.tell("mark_complaint", case.name, is_late=True, complaint=key, is_open=False, is_pending=True)
+            case ContractBalanceChanged(paid=paid, repaid=repaid):
+                self.tell("restate_contract", case.name, paid=Decimal(paid) - Decimal(repaid))
 
     async def _report_money(self, case: KnownCase, row: EventRow) -> None:
         """The model works out what is withheld, so it hears only what is sent, even if that is nothing."""
@@ -240,7 +297,7 @@ class Reporter:
             return
         if row.type == "ComplaintRegistered":
             contested = loaded.events[complaint.registered.contested]
-            matter = {"id": self._time_by_recalculation.get(str(contested.id))}
+            matter = {"id": self._time_by_recalculation.get(str(contested.id), str(contested.id))}
             if complaint.about == "stop":
                 matter = {"ground": contested.body.ground, "since": contested.body.since}
             self.tell("complain", case.name, complaint=key, about=complaint.about, **matter)
@@ -249,6 +306,8 @@ class Reporter:
         self.tell("mark_complaint", case.name, is_late=True, complaint=key, **state)
         if is_won and complaint.about == "reduction":
             self.tell("quash_reduction", case.name, complaint=key)
+        elif is_won and complaint.about == "demand":
+            self.tell("cancel_demand", case.name, id=str(complaint.registered.contested))
         elif is_won:
             self._case_by_won_complaint[key] = case
             for member in self.world.chains[case.chain]:  # A ruling's request is named after its event and a case.

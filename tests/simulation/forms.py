@@ -17,6 +17,8 @@ SMALLEST_SUM = "0.01"
 COUNTS = ("10", "40", "70", "100")
 LARGEST_GRANT = {"what": "hardship", "count": "300"}
 """After the MCI was lowered, a successor may need more than any of `COUNTS` to reach its old sum."""
+EXTENSIONS = [{"until": f"day+{days}"} for days in (300, 900)]
+"""An obligation's new day must follow its present one, which is later than any day of the history."""
 NEVER_FILLED = {"signature", "at", "same_person", "same_people", "happened_on", "cash"}
 UUID_PATTERN = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 PLAIN_VALUE_BY_FIELD = {"project.amount": "600000", "amount": "20000000", "count": "40", "starts_at": "soon"}
@@ -47,7 +49,8 @@ def fill_plainly(schema: Json, enter: Json, path: str = "") -> Any:
     if choices := list_choices(schema):
         return choices[0]
     if has_typed_fields(schema):
-        return fill_typed_fields(schema, enter, path)
+        untyped = {name: inner for name, inner in schema["properties"].items() if not inner.get("typed")}
+        return fill_plainly(schema | {"properties": untyped}, enter, path) | fill_typed_fields(schema, enter, path)
     if "properties" in schema:
         return {
             name: fill_plainly(inner, enter, inner_path)

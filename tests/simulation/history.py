@@ -23,7 +23,7 @@ MOVES_PER_AUDIT = 10
 SEEDS_PER_INSPECTION = 8
 SEEDS_PER_RESTORE = 50
 MONEY_PLACES = ("benefit", "payments", "request")
-MONEY_MOVES = ("recalculate-benefit", "undo-reduction", "figure", "mci")
+MONEY_MOVES = ("recalculate-benefit", "undo-reduction", "figure", "mci", "demand-repayment", "withdraw-demand")
 
 
 @dataclass

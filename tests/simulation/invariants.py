@@ -212,6 +212,7 @@ async def _compare_with_model(player: Player, chain: Chain, is_final: bool) -> N
         "is_under_review": any(audited.known.id in str(reviews) for audited in chain),
         "is_provisional": any(_has_provisional_month(audited) for audited in chain),
         "is_final": is_final,
+        "may_wait": player.reporter.may_undoing_wait,
     }
     player.reporter.oracle.compare(Fact(first.kind, player.world.today, first.chain, shown))
 

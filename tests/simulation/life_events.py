@@ -4,7 +4,9 @@ from collections.abc import AsyncIterator, Callable, Generator, Iterator
 from dataclasses import dataclass, replace
 from random import Random
 
+from tests.simulation.demands import DemandStory
 from tests.simulation.forms import RELATIVES
+from tests.simulation.model.law import CONTRACT_KINDS
 from tests.simulation.moves import Move
 from tests.simulation.office import CORRECTED_MCIS, POVERTY_LINES, Json
 from tests.simulation.progress import Progress
@@ -44,8 +46,11 @@ class LifeEvents:
             events += [self._correct_mci] * (3 if self.case.kind == "list" else 1)
         if not (self.case.is_granted or self.case.is_withdrawn) and self.case.kind == "calculated":
             events.append(self._review_refusal)
-        if self.case.kind in ("competition", "grant"):
+        if self.case.kind in CONTRACT_KINDS:
             events += [self._win_complaint, self._revoke_contract]
+        if self.case.kind in CONTRACT_KINDS or (self.case.is_granted and self.case.kind != "list"):
+            story = DemandStory(self.random, self.case, may_wait=self.world.today < LAST_DAY)
+            events += [story.choose_moves] * (4 if story.has_obligation else 1)
         for move in self.random.choice(events)():
             yield move, None
 

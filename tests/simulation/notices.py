@@ -21,11 +21,12 @@ RIGHT_BY_NOTICE = {
     "RefusalIntended": "refusal",
     "RevocationIntended": "revocation",
     "ReductionIntended": "reduction",
+    "DemandIntended": "demand",
     "CorrectionsAsked": "corrections",
     "ContractDrawn": "contract",
 }
-HEARINGS = ("refusal", "revocation", "reduction")
-WORKING_DAYS_BY_RIGHT = {**dict.fromkeys(HEARINGS, 3), "corrections": 2, "documents": 3, "contract": 10}
+HEARINGS = ("refusal", "revocation", "reduction", "demand")
+WORKING_DAYS_BY_RIGHT = {**dict.fromkeys(HEARINGS, 3), "corrections": 2, "documents": 3, "contract": 10, "report": 10}
 MONTHS_TO_COMPLAIN = 3
 END_OF_WORK = time(18)
 
@@ -122,7 +123,7 @@ class NoticeRecord:
         for row in system.network.published[self._seen_events :]:
             if case := self.world.find_case(row.subject):
                 data = json.loads(row.data)
-                event = data | {"type": row.type, "outcome": (data.get("step") or {}).get("outcome")}
+                event = data | {"type": row.type, "outcome": (data.get("step") or data).get("outcome")}
                 await self._check_event(case, event)
                 self._note_notice(case, event, Notice(str(row.id), parse_day(data["happened_at"])))
                 self._note_delivery(event, str(row.id))
@@ -137,11 +138,18 @@ class NoticeRecord:
                 self.limits[case.name, RIGHT_BY_NOTICE[name]] = notice
             case {"type": "ApplicationRegistered" | "ApplicationAdmitted"} if case.kind == "grant":
                 self.limits[case.name, "documents"] = notice._replace(id=str(uuid5(UUID(case.id), FEE_STEP)))
+            case {"type": "ObligationReminded", "is_overdue": False} | {
+                "type": "ObligationReviewed",
+                "outcome": "returned",
+            }:
+                self.limits[case.name, "report"] = notice
+            case {"type": "ObligationReviewed", "outcome": "breached"}:
+                self.limits.pop((case.name, "report"), None)
             case {"type": "PackageCorrected"}:
                 del self.limits[case.name, "corrections"]
             case {"type": "ContractSigned", "step": {"part": "applicant"}}:
                 self.limits.pop((case.name, "contract"), None)
-            case {"type": "GrantStopped" | "GrantRevoked" | "BenefitRecalculated"}:
+            case {"type": "GrantStopped" | "GrantRevoked" | "BenefitRecalculated" | "RepaymentDemanded"}:
                 self._contestable[notice.id] = notice
             case {"type": "ApplicantNotified", "outcome": "granted" | "refused"}:
                 self._contestable[case.name] = notice
@@ -161,6 +169,8 @@ class NoticeRecord:
         if event["type"] == "ComplaintRegistered" and event["late"]:
             notice = self._contestable.get(case.name if event["about"] == "decision" else event["contested"])
             await self._check_loss(case, "complaint", notice)
+        if event["type"] == "DemandIntended" and event["review"] and not self._records_in_transit:
+            await self._check_loss(case, "report", self.limits.get((case.name, "report")))
         for right in self._list_lost_rights(event):
             await self._check_loss(case, right, self.limits.pop((case.name, right), None))
 
@@ -176,6 +186,8 @@ class NoticeRecord:
                 return ["revocation"]
             case {"type": "BenefitRecalculated", "announcement": str()}:
                 return ["reduction"]
+            case {"type": "RepaymentDemanded"}:
+                return ["demand"]
             case {"type": "PapersBrought", "outcome": "missed"}:
                 return ["documents"]
             case {"type": "CaseClosed"} if not (event.get("complaint") or event.get("revocation")):

@@ -13,6 +13,7 @@ from tests.simulation.evaluation import choose_evaluation_moves
 from tests.simulation.exclusions import choose_exclusion_moves
 from tests.simulation.forms import MAX_NAMED_EXPERTS, PEOPLE, SUMS
 from tests.simulation.life_events import LifeEvents, choose_household
+from tests.simulation.model.law import RANKED_KINDS
 from tests.simulation.moves import Move
 from tests.simulation.office import EXPERTS, Json
 from tests.simulation.player import COMMANDS_THAT_CHOOSE_A_BENEFIT, Player, needs_confirmation
@@ -48,6 +49,7 @@ MIN_COMMANDS_PER_ROUND = 4
 SWITCHED_OFF_SHARE = 0.3
 TAKEOVER_CHANCE = 0.3
 CALCULATED_CHANCE = 0.5
+INNOVATION_CHANCE = 0.5
 MARGINAL_CHANCE = 0.15
 MARGINAL_INCOME = "114000"
 """One person with it is refused, unless the poverty line is the highest one."""
@@ -66,6 +68,7 @@ SERVICE_BY_EXPERTS_DETOUR = {"ask-applicant": "intake", "answer-expert": "intake
 WEIGHT_BY_COMMAND = {
     **dict.fromkeys(("write-to-office", "write-to-applicant", "add-note", "request-document", "give-code"), 0.01),
     "recalculate-benefit": 6,
+    **dict.fromkeys(("intend-demand", "record-voluntary-return", "extend-obligation", "excuse-obligation"), 0.3),
     **dict.fromkeys(("stop-payments", "tell-circumstance", "send-registry"), 0.3),
     **dict.fromkeys(("ask-applicant", "answer-expert", "keep-draft"), 0.3),
     **dict.fromkeys(("replace-documents", "name-executor", "register-again", "remove-scan", "correct-note"), 0.03),
@@ -98,6 +101,8 @@ class Scheduler:
         self.formulas = Random(f"{self.seed} formulas")
         if self.formulas.random() < CALCULATED_CHANCE:
             self.kinds[0] = "calculated"
+        if Random(f"{self.seed} innovation").random() < INNOVATION_CHANCE:
+            self.kinds = ["innovation" if kind in RANKED_KINDS else kind for kind in self.kinds]
         self.move_weights = [weight * self.random.choice(EMPHASES) for weight in MOVE_WEIGHTS.values()]
         self.emphasis_by_place = {place: self.random.choice(EMPHASES) for place in PLACES}
         self.max_applications = self.random.choice((1, 1, 2, 4))
@@ -141,7 +146,7 @@ class Scheduler:
         for case in list(self.world.cases.values()):
             if self.has_deliveries and case.kind != "list" and self.channels.random() < CABINET_CHANCE:
                 yield Move("cabinet", item=case.name), None
-            if case.kind == "competition" and (step := await self.progress.find_next_step(case, ("admit",))):
+            if case.kind in RANKED_KINDS and (step := await self.progress.find_next_step(case, ("admit",))):
                 yield step
         last_commands = self.random.sample(FORWARD_COMMANDS, self.random.choice((0, 3, 6)))
         for case in list(self.world.cases.values()):
@@ -164,7 +169,7 @@ class Scheduler:
             if choice[0].do in ("name-experts", "opine"):
                 async for detour in self._choose_experts_detours(case):
                     yield detour
-            elif case.kind == "competition":
+            elif case.kind in RANKED_KINDS:
                 competitors = [name for name, one in self.world.cases.items() if one.kind == case.kind]
                 for move in choose_exclusion_moves(self.random, choice[0].do, competitors):
                     yield self._add_faults(move), None
@@ -247,7 +252,7 @@ class Scheduler:
         elif kind != "list":
             enter |= {"applicant.kind": "legal-entity", "project.amount": choose(SUMS[2:])}
         name = ascii_uppercase[count]
-        if kind not in ("list", "calculated") and self.takeovers.random() < TAKEOVER_CHANCE:
+        if kind not in ("list", "calculated", "innovation") and self.takeovers.random() < TAKEOVER_CHANCE:
             row = choose_row(kind, enter["applicant.number"], self.takeovers)
             rejection = {"is_rejected": True} if self.takeovers.random() < 0.1 else {}
             return Move("take-over", enter=row | rejection, name=name, lag=self.takeovers.choice((0, self.seed + 1)))
@@ -266,7 +271,9 @@ class Scheduler:
         if any(complaint.is_open for complaint in list_complaints(loaded)):
             return await self.progress.find_command("official", f"intake {case.name}", ("satisfy-complaint",))
         if find_open_revocation_hearing(loaded):
-            step = await self.progress.find_command("official", f"intake {case.name}", ("revoke-grant",))
+            step = await self.progress.find_command(
+                "official", f"intake {case.name}", ("revoke-grant", "demand-repayment")
+            )
             return step or (Move("wait", enter={"days": 7}), None)
         if find_open_reduction_hearing(loaded):
             step = await self.progress.find_command("official", f"commission {case.name}", ("recalculate-benefit",))

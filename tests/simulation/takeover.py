@@ -5,6 +5,7 @@ from random import Random
 from services.intake.cases.takeover.steps import list_reachable_steps
 from tests.simulation.acts import CALLS, PROVIDER, build_edition
 from tests.simulation.forms import SUMS
+from tests.simulation.model.law import CONTRACT_KINDS, RANKED_KINDS
 from tests.simulation.office import INTAKE, Json, Office
 
 IMPORTS = f"{INTAKE}/providers/{PROVIDER}/imports"
@@ -17,7 +18,7 @@ def choose_row(kind: str, number: str, random: Random) -> Json:
     if random.random() < 0.35:
         steps = list_reachable_steps(build_edition(kind).edition.procedure)
         return row | build_running_case(kind, random.choice(steps).code)
-    if kind in ("competition", "grant"):
+    if kind in CONTRACT_KINDS:
         paid = random.choice(("0", "200000", SUMS[3]))
         return row | {"kind": "contract", "decided_on": "2026-06-01", "sum": SUMS[3], "paid": paid}
     if random.random() < 0.3:
@@ -30,9 +31,9 @@ def build_running_case(kind: str, step: str) -> Json:
     row = {
         "kind": "case",
         "step": step,
-        "received_on": CALLS[0]["opens"][:10] if kind == "competition" else "2026-10-05",
+        "received_on": CALLS[0]["opens"][:10] if kind in RANKED_KINDS else "2026-10-05",
     }
-    amount = {"amount": SUMS[2]} if kind in ("competition", "grant") else {}
+    amount = {"amount": SUMS[2]} if kind in CONTRACT_KINDS else {}
     return row | amount
 
 

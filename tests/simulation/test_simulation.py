@@ -27,6 +27,7 @@ ENDING_WITH_A_REFUSED_MOVE = {
 FOUND_BY_THE_INSPECTION = {
     "annulled-grant-leaves-the-received-benefits",
     "list-follows-a-corrected-index",
+    "misused-grant-is-partly-returned",
     "return-that-stops-a-chain-is-reconciled",
     "withdrawn-successor-shows-the-recalculated-sum",
 }

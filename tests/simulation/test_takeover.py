@@ -14,6 +14,7 @@ from shared.contracts.commission import ApplicationDecided
 from tests.simulation.acts import PROVIDER, SOURCE_BY_KIND, build_edition
 from tests.simulation.history import History, replay
 from tests.simulation.inspection import inspect_installation
+from tests.simulation.model.law import CONTRACT_KINDS
 from tests.simulation.moves import Move, format_history
 from tests.simulation.office import COMMISSION, INTAKE, Json, Office
 from tests.simulation.system import FAILPOINTS
@@ -466,7 +467,7 @@ async def test_row_that_a_pay_list_left_out_can_be_reversed(office: Office) -> N
 @pytest.mark.parametrize("place", variations(REACHABLE_STEPS, always=["benefit determine", "calculated income"]))
 async def test_running_case_can_be_finished(office: Office, place: str) -> None:
     kind, step = place.split()
-    number = "firm-1" if kind in ("competition", "grant") else "person-1"
+    number = "firm-1" if kind in CONTRACT_KINDS else "person-1"
     row = PERSON | {"of": kind, "number": number} | build_running_case(kind, step)
     world = await start(office, take_over(row, lag=2))
     assert [opened["step"] for opened in (await world.fetch_state(world.cases["A"]))["open"]] == [step]

@@ -9,6 +9,12 @@ VARIATIONS = {
     "born": ("1984-03-12", "2019-12-20", "2020-01-20", "2025-12-15"),
 }
 PLAIN_ANSWER_BY_FORMAT = {"date": "1984-03-12", "money": "10000"}
+PLAIN_ANSWER_BY_CODE = {
+    **dict.fromkeys(("project_months", "jobs", "jobs_created"), "1"),
+    "item": "Text",
+    "from_grant": "1000000",
+    "own_funds": "250000",
+}
 
 
 def has_typed_fields(schema: Json) -> bool:
@@ -40,6 +46,11 @@ def _fill_row(fields: Json, known: Json) -> Json:
     answers: Json = {}
     for code, field in fields.items():
         if (condition := field.get("asked_if")) is None or answers.get(condition["field"]) in condition["values"]:
-            plain = field["oneOf"][0]["const"] if "oneOf" in field else PLAIN_ANSWER_BY_FORMAT[field["format"]]
-            answers[code] = known.get(code) or field.get("default") or plain
+            answers[code] = known.get(code) or field.get("default") or _get_plain_answer(code, field)
     return answers
+
+
+def _get_plain_answer(code: str, field: Json) -> str:
+    if "oneOf" in field:
+        return field["oneOf"][0]["const"]
+    return PLAIN_ANSWER_BY_CODE.get(code) or PLAIN_ANSWER_BY_FORMAT[field["format"]]

@@ -9,6 +9,7 @@ import pytest
 from services.commission.benefits.confirmation.confirmable import rely_on_replacement
 from services.commission.benefits.confirmation.domain import GRANT_KINDS, ConfirmationKind, ConfirmationRequest
 from services.commission.payments.payment.confirmables import CONFIRMABLE_BY_KIND
+from shared.case.money.demands import list_demands
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.personal import derive_provider_encryption_key_id
 from tests.commission.confirmations import get_waiting_paths, set_policy
@@ -16,7 +17,7 @@ from tests.commission.contracts import OTHER_IBAN, win_grant
 from tests.commission.debts import lose_debt_as_earlier_release
 from tests.commission.district import IINS, District
 from tests.commission.office import CLERK, EXECUTOR, HEAD, CommissionDriver
-from tests.commission.revocations import quash_revocation, revoke
+from tests.commission.revocations import demand_part, quash_revocation, revoke, withdraw_demand
 from tests.commission.treasury import Treasury, name_pay_list
 
 Actions = dict[str, Callable[[], Awaitable[object]]]
@@ -34,6 +35,7 @@ ACTIONS_BEFORE_KIND = {
     "contract-write-off": ["contract-payment", "revocation"],
     "contract-reversal": ["contract-payment"],
     "contract-restoration": ["revocation", "four-eyes", "ruling"],
+    "demand-lifting": ["contract-payment", "demand", "four-eyes", "withdrawal"],
 }
 
 
@@ -95,6 +97,10 @@ async def prepare_contract(office: CommissionDriver) -> tuple[District, Actions]
         await office.deliver_event("intake", str(grant.application), given, grant.application)
         await office.wait_until_processed()
 
+    async def lift_demand() -> None:
+        [demand] = list_demands(await office.load_case(grant.application))
+        await office.post_ok(EXECUTOR, f"/applications/{grant.application}/demand-liftings", demand=str(demand.id))
+
     return District(office, grant.competition.provider), {
         "contract-account": partial(grant.set_account, OTHER_IBAN),
         "contract-cash": correct_to_cash,
@@ -107,6 +113,9 @@ async def prepare_contract(office: CommissionDriver) -> tuple[District, Actions]
         "four-eyes": partial(grant.switch_on, "four-eyes"),
         "ruling": partial(quash_revocation, office, grant.application),
         "contract-restoration": partial(office.post_ok, EXECUTOR, f"{grant.path}/restoration"),
+        "demand": partial(demand_part, office, grant.application),
+        "withdrawal": partial(withdraw_demand, office, grant.application),
+        "demand-lifting": lift_demand,
     }
 
 
@@ -119,7 +128,12 @@ async def test_request_cannot_be_confirmed_after_its_command_ran_without_it(
     office: CommissionDriver, monkeypatch: pytest.MonkeyPatch, kind: ConfirmationKind
 ) -> None:
     """The first request escapes being replaced, as a differently worded one or that of an earlier release can."""
-    preparers = {"contract": prepare_contract, "list": prepare_list, "balance": prepare_wrong_balance}
+    preparers = {
+        "contract": prepare_contract,
+        "demand": prepare_contract,
+        "list": prepare_list,
+        "balance": prepare_wrong_balance,
+    }
     prepare = preparers.get(kind.partition("-")[0], prepare_benefit)
     district, actions = await prepare(office)
     for name in ACTIONS_BEFORE_KIND.get(kind, ()):

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from tests.simulation.model.law import (
     CLAIMING_GROUND,
     COMMON_GROUNDS,
+    CONTRACT_KINDS,
     FAMILY_BENEFITS,
     OWN_GROUND_BY_KIND,
     ZERO,
@@ -90,6 +91,13 @@ class Payment:
     returned: Counter[date] = field(default_factory=Counter)
 
 
+@dataclass
+class Demand:
+    sum: Decimal
+    stop: Stop | None
+    is_cancelled: bool = False
+
+
 def take(sums: Sums, total: Decimal) -> Counter[date]:
     """Return as much of each sum, in their order, as makes up the total."""
     taken = Counter[date]()
@@ -110,7 +118,8 @@ class Chain:
     payment. `repaid` includes what was withheld, and `offset` is by how much withholding has lowered the bank's record.
     `contested` has the stops, or the reduction, of each complaint. `late_stops` came while a one-time sum was in force.
     A refund is money for the `refund_slot`, which the latest repayment settled. The `refused_family` was above the
-    poverty line.
+    poverty line. `forfeits` has what each demand and each voluntary return takes from the grant, and `paid_by_contract`
+    what the office knows to be paid and not repaid.
     """
 
     kind: str
@@ -142,6 +151,10 @@ class Chain:
     refused_family: Family | None = None
     unconfirmed: Counter[date] = field(default_factory=Counter)
     unconfirmed_without_undoings: Counter[date] = field(default_factory=Counter)
+    demands: dict[str, Demand] = field(default_factory=dict)
+    forfeits: Counter[str] = field(default_factory=Counter)
+    repayment_counts: Counter[str] = field(default_factory=Counter)
+    paid_by_contract: dict[str, Decimal] = field(default_factory=dict)
 
     @property
     def sent(self) -> Counter[date]:
@@ -156,8 +169,20 @@ class Chain:
         return self._apply_stops(self.granted)
 
     @property
+    def retained(self) -> Counter[date]:
+        """What is entitled and not forfeited. The earliest months are forfeited first."""
+        return self._apply_stops(self.granted - take(dict(sorted(self.granted.items())), self.forfeits.total()))
+
+    @property
+    def most_to_forfeit(self) -> Decimal:
+        if self.kind in CONTRACT_KINDS:
+            return min(sum(max(paid, ZERO) for paid in self.paid_by_contract.values()), self.retained.total())
+        return max(self.sent.total() - self.repaid - max(self.kept_excess, ZERO), ZERO)
+
+    @property
     def is_disputed(self) -> bool:
         standing = {*self.stops, *(change for decision in self.decisions[-1:] for change in decision.changes)}
+        standing.update(self.forfeits)
         return any(self.contested[complaint] & standing for complaint in self.pending_complaints) or bool(
             self.open_complaints
         )
@@ -176,7 +201,7 @@ class Chain:
 
     def was_paid_in_full_by(self, day: date) -> bool:
         sent = sum((payment.kept for payment in self.payments.values() if payment.day <= day), Counter())
-        return ONCE in self.granted and sent.total() - sent[REFUND] >= self.granted.total()
+        return ONCE in self.granted and sent.total() - sent[REFUND] >= self.granted.total() - self.forfeits.total()
 
     def is_claimed_by(self, stop: Stop) -> bool:
         """Once a whole one-time sum is paid, a ground from a later month no longer claims it."""
@@ -233,8 +258,8 @@ class Chain:
         """Return what each slot lacks and what it has in excess. Money that a successor moved fills the earliest slots."""
         sent = self.sent
         del sent[REFUND]
-        lacking = self.entitled - sent
-        excess = sent - self.entitled
+        lacking = self.retained - sent
+        excess = sent - self.retained
         movable = Counter[date]()
         cuts = Counter[date]()
         for earlier, successor in reversed(list(pairwise(self.decisions))):

@@ -5,7 +5,7 @@ from dataclasses import replace
 from decimal import Decimal
 
 from tests.simulation.model import law
-from tests.simulation.model.chain import REVOKED
+from tests.simulation.model.chain import REVOKED, Chain
 from tests.simulation.model.decisions import Objection
 from tests.simulation.model.law import ZERO
 from tests.simulation.model.ledger import Fact, Ledger
@@ -46,6 +46,7 @@ def check_benefit(ledger: Ledger, shown: Fact) -> None:
     }
     for name, value in right.items():
         _require_sum(shown, name, value)
+    _check_demands(chain, shown)
     if shown.body["is_final"]:
         require(not right["due"], "not-paid-in-full", f"{shown.case} still lacks {right['due']}")
         has_failed = any(decision.provisional for decision in chain.decisions[-1:])
@@ -64,7 +65,8 @@ def check_contract(ledger: Ledger, shown: Fact) -> None:
     """The bank pays an order at once, but the office counts a withheld one only when it learns the outcome."""
     chain = ledger.get_chain(shown)
     _require_sum(shown, "signed", chain.granted.total())
-    excess = shown.body["received"] - chain.entitled.total()
+    _check_demands(chain, shown)
+    excess = shown.body["received"] - chain.retained.total()
     owed = max(excess - shown.body["written_off"], ZERO)
     if shown.body["is_final"] or not owed - shown.body["withheld"] <= shown.body["owed"] <= owed:
         _require_sum(shown, "owed", owed)
@@ -74,12 +76,33 @@ def check_contract(ledger: Ledger, shown: Fact) -> None:
 def check_vote(ledger: Ledger, shown: Fact) -> None:
     """A winner who complains keeps the earlier sum if the call's money runs out. The model does not rank."""
     application = ledger.cases[shown.case]
-    competitors = [name for name, chain in ledger.chains.items() if chain.kind == "competition"]
+    kind = ledger.get_chain(shown).kind
+    competitors = [name for name, chain in ledger.chains.items() if chain.kind == kind and kind in law.RANKED_KINDS]
     wanted = [max(one.proposed_sum for case, one in ledger.cases.items() if case[0] == name) for name in competitors]
     may_run_out = shown.case[0] in competitors and sum(wanted) > law.CALL_TENGE
     falls_back = may_run_out and shown.body["voted"] == application.earlier_sum
     application.voted_sum = application.earlier_sum if falls_back else application.proposed_sum
     _require_sum(shown, "voted", application.voted_sum)
+
+
+def check_review_of_report(ledger: Ledger, shown: Fact) -> None:
+    """An accepted report shows a `repay` of zero."""
+    granted = ledger.get_chain(shown).granted.total()
+    _require_sum(shown, "repay", law.calculate_misused_sum(granted, ledger.cases[shown.case].report))
+
+
+def check_announced_demand(ledger: Ledger, shown: Fact) -> None:
+    most = ledger.get_chain(shown).most_to_forfeit
+    require(shown.body["sum"] <= most, "must-not-demand", f"{shown.case} has kept only {most}")
+
+
+def _check_demands(chain: Chain, shown: Fact) -> None:
+    """A lifting may wait for a second official, or because others have got the money or the stopped months."""
+    for key, demand in chain.demands.items():
+        if not demand.is_cancelled:
+            require(key in chain.forfeits, "demand-lost", f"the balance of {shown.case} lacks {demand.sum}")
+        elif not (shown.body["may_wait"] or demand.stop or chain.kind in law.RANKED_KINDS):
+            require(key not in chain.forfeits, "demand-not-lifted", f"{shown.case} still loses {demand.sum}")
 
 
 def check_list(ledger: Ledger, shown: Fact) -> None:

@@ -20,6 +20,8 @@ LIST_BENEFIT_MCI = 3
 """§7.12 of Sozak's rules. Every list is for New Year's Day of 2027."""
 LIST_YEAR = 2027
 CALL_TENGE = 1_800_000
+RANKED_KINDS = ("competition", "innovation")
+CONTRACT_KINDS = (*RANKED_KINDS, "grant")
 COMMON_GROUNDS = ("death", "moved-away", "unreliable-data")
 OWN_GROUND_BY_KIND = {"calculated": "contract-ended", "list": "institution"}
 INCOME_GROUND = "above-poverty-line"
@@ -49,6 +51,12 @@ def get_quarter(day: date) -> date:
 def list_months(benefit: str, first: date, year: int) -> list[date]:
     count = (year - first.year) * 12 + 13 - first.month if benefit == "taught-at-home" else 4
     return [add_months(first, number) for number in range(count)]
+
+
+def calculate_misused_sum(granted: Decimal, report: dict[str, str]) -> Decimal:
+    """A grant's report states what was spent as agreed, and a benefit's what was not."""
+    misused = granted - Decimal(report["spent"]) if "spent" in report else Decimal(report["misspent"])
+    return min(max(misused, ZERO), granted)
 
 
 def find_poverty_line(lines: Sums, month: date) -> Decimal:

@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Any
 
 from tests.simulation.model import law
-from tests.simulation.model.chain import ONCE, REFUND, REVOKED, Chain, Change, Decision, Payment, Stop, take
+from tests.simulation.model.chain import ONCE, REFUND, REVOKED, Chain, Change, Decision, Demand, Payment, Stop, take
 from tests.simulation.model.decisions import Decider, Objection
 from tests.simulation.model.law import ZERO, Family, Sums
 from tests.simulation.violations import require
@@ -32,7 +32,8 @@ class Application:
     """What was entered in one case. `year` is that of its vote or decision.
 
     `earlier_sum` was voted in the cancelled case. A successor that is not scored again keeps its `ranked_sum`.
-    `promised_sum` is the benefit's total on the day when the complaint was won.
+    `promised_sum` is the benefit's total on the day when the complaint was won. `report` has the answers of the last
+    report on an obligation, and `announcement` what was entered to announce the last demand.
     """
 
     family: Family
@@ -42,6 +43,8 @@ class Application:
     earlier_sum: Decimal = ZERO
     ranked_sum: Decimal = ZERO
     promised_sum: Decimal = ZERO
+    report: dict[str, str] = field(default_factory=dict)
+    announcement: dict[str, Any] = field(default_factory=dict)
 
     @property
     def proposed_sum(self) -> Decimal:
@@ -187,6 +190,8 @@ class Ledger:
         application.year = day.year
         application.voted_sum = Decimal(row["sum"])
         chain.decisions = [Decision(fact.case, row.get("benefit", ""), day, day.year, sums, {ONCE: application.family})]
+        if row["kind"] == "contract":
+            chain.paid_by_contract[fact.case] = Decimal(row.get("paid") or 0)
         if "benefit" in row:
             chain.payments[fact.case, 1] = Payment(max([day, *paid]), Counter({slot: sums[slot] for slot in paid}))
 
@@ -200,7 +205,7 @@ class Ledger:
         self.cases[fact.case].promised_sum = chain.granted.total()
         if not chain.decisions:  # Its stops ended with a grant that was corrected to a refusal.
             chain.stops &= {REVOKED}
-        if chain.kind == "competition" and not fact.body["after_complaint"]:
+        if chain.kind in law.RANKED_KINDS and not fact.body["after_complaint"]:
             self.cases[fact.case].ranked_sum = earlier.proposed_sum
 
     def enter_answers(self, fact: Fact) -> None:
@@ -342,8 +347,8 @@ class Ledger:
     def complain(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
         stops = chain.find_stops(fact.case, fact.body.get("ground", ""), fact.body.get("since"))
-        matter = {"stop": stops, "revocation": {REVOKED}, "reduction": {fact.body.get("id")}}
-        chain.contested[fact.body["complaint"]] = matter[fact.body["about"]]
+        matter = {"stop": stops, "revocation": {REVOKED}}
+        chain.contested[fact.body["complaint"]] = matter.get(fact.body["about"], {fact.body.get("id")})
 
     def mark_complaint(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
@@ -437,11 +442,63 @@ class Ledger:
         chain = self.get_chain(fact)
         chain.give_back(Decimal(fact.body["sum"]))
         chain.repaid_by_case[fact.case] += Decimal(fact.body["sum"])
+        chain.repayment_counts[fact.case] += 1
 
     def cancel_repayment(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
         chain.repaid -= Decimal(fact.body["sum"])
         chain.repaid_by_case[fact.case] -= Decimal(fact.body["sum"])
+        del chain.forfeits[f"{fact.case} {fact.body['repayment']}"]
+
+    def return_voluntarily(self, fact: Fact) -> None:
+        """A benefit's forfeit is named after the repayment that follows."""
+        chain = self.get_chain(fact)
+        if Decimal(fact.body["sum"]) > chain.most_to_forfeit:
+            raise Objection("less was kept")
+        key = fact.case if chain.kind in law.CONTRACT_KINDS else f"{fact.case} {chain.repayment_counts[fact.case] + 1}"
+        chain.forfeits[key] += Decimal(fact.body["sum"])
+
+    def reverse_contract_entry(self, fact: Fact) -> None:
+        if fact.body["kind"] == "given-back":
+            self.get_chain(fact).forfeits[fact.case] -= Decimal(fact.body["sum"])
+
+    def restate_contract(self, fact: Fact) -> None:
+        self.get_chain(fact).paid_by_contract[fact.case] = fact.body["paid"]
+
+    def hand_in_report(self, fact: Fact) -> None:
+        self.cases[fact.case].report = fact.body["answers"]
+
+    def announce_demand(self, fact: Fact) -> None:
+        self.cases[fact.case].announcement = fact.body
+
+    def demand(self, fact: Fact) -> None:
+        chain = self.get_chain(fact)
+        announced = self.cases[fact.case].announcement
+        if fact.body["sum"] > Decimal(announced.get("sum", 0)):
+            raise Objection("less was announced")
+        since = announced.get("stop_since")
+        stop = Stop(date.fromisoformat(since), law.OWN_GROUND_BY_KIND[chain.kind]) if since else None
+        chain.demands[fact.body["id"]] = Demand(fact.body["sum"], stop)
+
+    def apply_demand(self, fact: Fact) -> None:
+        """It takes no money that has come back or has become a debt since the decision."""
+        chain = self.get_chain(fact)
+        demand = chain.demands[fact.body["id"]]
+        if demand.stop and demand.stop not in chain.quashed:
+            chain.enter_stop(demand.stop)
+        chain.forfeits[fact.body["id"]] = min(demand.sum, chain.most_to_forfeit)
+
+    def cancel_demand(self, fact: Fact) -> None:
+        self.get_chain(fact).demands[fact.body["id"]].is_cancelled = True
+
+    def lift_demand(self, fact: Fact) -> None:
+        chain = self.get_chain(fact)
+        demand = chain.demands[fact.body["id"]]
+        if not demand.is_cancelled:
+            raise Objection("the demand stands")
+        del chain.forfeits[fact.body["id"]]
+        if demand.stop in chain.stops:
+            self._undo_stops(fact, {demand.stop})
 
     def write_off(self, fact: Fact) -> None:
         chain = self.get_chain(fact)

@@ -7,14 +7,16 @@ from dataclasses import dataclass, field
 
 from tests.simulation.model import checks
 from tests.simulation.model.decisions import Objection
+from tests.simulation.model.law import CONTRACT_KINDS
 from tests.simulation.model.ledger import Fact, Ledger
 from tests.simulation.violations import Violation
 
 CHECK_BY_KIND = {
     "vote": checks.check_vote,
     "list": checks.check_list,
-    "competition": checks.check_contract,
-    "grant": checks.check_contract,
+    "review": checks.check_review_of_report,
+    "announcement": checks.check_announced_demand,
+    **dict.fromkeys(CONTRACT_KINDS, checks.check_contract),
 }
 
 

@@ -1,0 +1,34 @@
+# Of 600,000 tenge, 450,000 are spent as agreed. 30,000 come back during the hearing, so 120,000 are demanded.
+- {do: register, at: counter innovation, enter: {applicant.number: firm-1, applicant.kind: legal-entity}, name: A}
+- {do: admit, at: intake A}
+- {do: send-materials, at: intake A}
+- {do: name-experts, by: institute, at: expertise A}
+- {do: opine, by: expert, at: expertise A}
+- {do: opine, by: fourth-expert, at: expertise A}
+- {do: conclude, by: expert, at: expertise A}
+- {do: wait, enter: {days: 7}}
+- {do: convene, at: commission A}
+- {do: call-roll, at: commission A}
+- {do: discuss, at: commission A, item: A}
+- {do: score, by: chair, at: sitting A, item: A}
+- {do: score, by: deputy, at: sitting A, item: A}
+- {do: score, by: member, at: sitting A, item: A}
+- {do: close-ranking, at: sitting A}
+- {do: draw-protocol, at: commission A}
+- {do: sign-protocol, by: deputy, at: sitting A}
+- {do: sign-protocol, by: member, at: sitting A}
+- {do: approve-protocol, by: chair, at: commission A}
+- {do: notify, at: notification A}
+- {do: sign-contract, by: applicant, at: commission A}
+- {do: sign-contract, at: commission A}
+- {do: record-contract-payment, at: commission A}
+- {do: wait, enter: {days: 35}}
+- {do: hand-in-report, by: applicant, at: intake A, enter: {answers.spent: '600000', scans: [uploaded-scan]}}
+- {do: return-report, at: intake A}
+- {do: enter-report, at: intake A, enter: {answers.spent: '450000'}}
+- {do: record-breach, at: intake A}
+- {do: intend-demand-for-breach, at: intake A}
+- {do: record-voluntary-contract-return, at: commission A, enter: {sum: '30000'}}
+- {do: wait, enter: {days: 7}}
+- {do: demand-repayment, at: intake A}
+- {do: record-contract-repayment, at: commission A, enter: {sum: '120000'}}

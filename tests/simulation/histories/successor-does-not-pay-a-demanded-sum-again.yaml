@@ -1,0 +1,16 @@
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today}, name: A}
+- {do: grant-service, at: commission A, enter: {what: hardship, count: '40'}}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: record-voluntary-return, at: benefit A, enter: {sum: '3000'}}
+- {do: intend-demand, at: intake A, enter: {sum: '20000'}}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: demand-repayment, at: intake A}
+- {do: record-return, at: benefit A, enter: {sum: '5000'}}
+- {do: complain, by: applicant, at: intake A, enter: {about: decision}}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2, enter: {what: hardship, count: '70'}}
+- {do: notify, at: notification A2}
+- {do: draw-pay-list, at: payments}
+- {do: take-return-back, at: benefit A, enter: {repayment: '1'}}
+- {do: withdraw-demand, at: intake A}
