@@ -37,12 +37,13 @@ class ObligationReported(ObligationEvent):
 class ObligationReviewed(ObligationEvent):
     """An executor accepted or returned the report or found a breach, or the head excused or reopened the review.
 
-    `repay` is the total that the act's formula asks back after a breach.
+    `repay` is the total that the act's formula asks back after a breach. `due` is the deadline for a returned report.
     """
 
     outcome: ReviewOutcome
     reason: Personal | None = None
     repay: Annotated[str | None, Sensitive(None)] = None
+    due: Instant | None = None
 
 
 class ObligationExtended(ObligationEvent):

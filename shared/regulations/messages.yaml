@@ -244,12 +244,12 @@ report-accepted:
     ru: "Обязательство: {obligation}. За этот период оно исполнено."
     en: "Obligation: {obligation}. It is met for this period."
 report-returned:
-  values: [obligation, reason]
+  values: [obligation, "due:instant", reason]
   title: {kk: "Есеп пысықтауға қайтарылды", ru: "Отчёт возвращён на доработку", en: "Your report needs corrections"}
   text:
-    kk: "Міндеттеме: {obligation}. Есепті түзетіп, қайта тапсырыңыз. Себебі: {reason}"
-    ru: "Обязательство: {obligation}. Исправьте отчёт и сдайте его заново. Причина: {reason}"
-    en: "Obligation: {obligation}. Please correct the report and hand it in again. Reason: {reason}"
+    kk: "Міндеттеме: {obligation}. Есепті түзетіп, қайта тапсырыңыз. Соңғы мерзім: {due:instant}. Себебі: {reason}"
+    ru: "Обязательство: {obligation}. Исправьте отчёт и сдайте его заново. Крайний срок: {due:instant}. Причина: {reason}"
+    en: "Obligation: {obligation}. Please correct the report and hand it in again. The deadline is {due:instant}. Reason: {reason}"
   sms: *report-sms
 report-breached:
   values: [obligation, reason]
@@ -300,7 +300,10 @@ repayment-demanded:
     kk: "№ {number} өтініш бойынша шешім қабылданды. Сіз {sum} теңгені қайтаруға тиіссіз. Соңғы мерзімі: {due:instant}. Көмек мына күннен тоқтатылады: {since:day}. Себептері: {reasons}"
     ru: "По заявлению № {number} принято решение. Вы должны вернуть {sum} тенге. Последний срок: {due:instant}. Помощь прекращается с {since:day}. Причины: {reasons}"
     en: "A decision was made on application {number}. You must return {sum} tenge. The deadline is {due:instant}. The benefit stops from {since:day}. Reasons: {reasons}"
-  sms: *decision-sms
+  sms:
+    kk: "{number}: шешім қабылданды, ол кабинетте және мекемеде. Орындау мерзімі: {due}. Тел. {phone}"
+    ru: "{number}: принято решение, оно в кабинете и в учреждении. Исполнить до {due}. Тел. {phone}"
+    en: "{number}: a decision is in your cabinet and at the office. Comply by {due}. Tel. {phone}"
 demand-withdrawn:
   values: [reason]
   title: {kk: "Талап кері қайтарып алынды", ru: "Требование отозвано", en: "The demand is withdrawn"}

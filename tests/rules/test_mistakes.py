@@ -70,6 +70,8 @@ def test_mistake_in_an_expression(text, said):
         ({"rules": "[{code: x, value: y}, {code: y, value: x + 1}]"}, "rules.0", "x → y → x"),
         ({"fields": "[{code: x, type: yes-no, when: x}]"}, "form.fields.0.when", "x → x"),
         ({"rules": "[{code: price, value: '1'}]"}, "rules.0.code", "price is already"),
+        ({"obligations": "[{code: use, until: a}]"}, "obligations.0.until", "a is a number"),
+        ({"obligations": "[{code: use, until: 'add_months(paid, mci)'}]"}, "obligations.0.until", "the figure mci"),
         ({"rules": "[{code: mci, value: '1'}]"}, "rules.0.code", "mci is already"),
         ({"rules": "[{code: x, for: a, value: '1'}]"}, "rules.0.for", "no rows a"),
         ({"rules": "[{code: x, cases: [{when: p, value: '1'}, {value: d}]}]"}, "rules.0.cases.1.value", "d is a date"),

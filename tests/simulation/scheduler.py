@@ -102,7 +102,7 @@ class Scheduler:
         if self.formulas.random() < CALCULATED_CHANCE:
             self.kinds[0] = "calculated"
         if Random(f"{self.seed} innovation").random() < INNOVATION_CHANCE:
-            self.kinds = ["innovation" if kind in RANKED_KINDS else kind for kind in self.kinds]
+            self.kinds = ["innovation" if kind == "competition" else kind for kind in self.kinds]
         self.move_weights = [weight * self.random.choice(EMPHASES) for weight in MOVE_WEIGHTS.values()]
         self.emphasis_by_place = {place: self.random.choice(EMPHASES) for place in PLACES}
         self.max_applications = self.random.choice((1, 1, 2, 4))
@@ -141,7 +141,7 @@ class Scheduler:
     async def _open(self) -> AsyncIterator[Choice]:
         """Register applications and take each to a random depth, so that the history starts in deep states."""
         for kind in self.kinds:
-            for _ in range(self.random.choice((2, 3) if kind == "competition" else (1, 1, 1, 2))):
+            for _ in range(self.random.choice((2, 3) if kind in RANKED_KINDS else (1, 1, 1, 2))):
                 yield self._register(kind), None
         for case in list(self.world.cases.values()):
             if self.has_deliveries and case.kind != "list" and self.channels.random() < CABINET_CHANCE:

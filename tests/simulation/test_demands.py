@@ -63,7 +63,7 @@ class Grant:
         return [(review["state"], review["due"][:10]) for review in reviews]
 
     async def read_next_step(self) -> str:
-        return (await self.read("/api/notification/v1/applications/{}"))["next_step"]["code"]
+        return (await self.read("/api/notification/v1/applications/{}"))["next_step"]["action"]
 
     async def read_tasks(self) -> list[str]:
         return [task["step"] for task in (await self.read("/api/notification/v1/work"))["items"]]

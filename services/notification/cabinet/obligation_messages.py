@@ -54,7 +54,8 @@ def _describe_review_event(case: Case, body: ObligationEvent) -> SelectedMessage
         case ObligationExtended():
             return "report-extended", {"day": body.until.isoformat(), "reason": body.reason.text}
         case ObligationReviewed():
-            return f"report-{body.outcome}", {"reason": body.reason.text} if body.reason else {}
+            due = {"due": case.format_local_time(body.due)} if body.due else {}
+            return f"report-{body.outcome}", {"reason": body.reason.text, **due} if body.reason else {}
         case ObligationReported(is_by_official=True):
             return "report-entered", {}
     return "report-received", {}

@@ -48,6 +48,7 @@ PAPERS_SAMPLE = [
 ENDINGS_SAMPLE = [
     ("example-2026/competition", "granted"),
     ("example-2026/hardship", "complaint"),
+    ("example-grants-2026/innovation", "misused"),
     ("shymkent-2019/innovation-projects", "granted"),
     ("social-code-2026/targeted-assistance", "granted"),
     ("sozak-2015/memorial-days", "withdrawn"),

@@ -58,7 +58,7 @@ def _offer_entry_commands(money: ContractMoney, today: date, language: Language)
             api.record_contract_repayment,
             path,
             {"voluntary": True},
-            example=example | {"sum": "0.01"},
+            example=example | {"sum": "0.01", "voluntary": True},
             summary_values={"kept_sum": f"{balance.kept:.2f}"},
         )
     for entry in money.contract.entries.values():

@@ -165,7 +165,7 @@ def _offer_repayment_commands(chain: BenefitChain, entitlement: Entitlement) -> 
             api.record_repayment,
             path_params,
             {"voluntary": True},
-            example={"sum": "0.01"},
+            example={"sum": "0.01", "voluntary": True},
             schema=reference,
             summary_values={"kept_sum": f"{kept:.2f}"},
         )

@@ -129,7 +129,7 @@ async def extend_obligation(
     case = found.case
     earliest = find_earliest_extension(found, work.now)
     if not earliest <= command.until <= earliest + MAX_EXTENSION:
-        raise refusals.ExtensionNotLater(earliest=earliest, latest=earliest + MAX_EXTENSION).attach_to_field("until")
+        raise refusals.ExtensionNotLater(earliest=earliest, latest=earliest + MAX_EXTENSION)
     extension = ObligationExtended(
         happened_at=work.now,
         obligation=found.obligation.code,
@@ -176,6 +176,7 @@ def _record_outcome(
         outcome=outcome,
         reason=Personal(person=case.person, text=reason) if reason else None,
         repay=None if repay is None else f"{repay:.2f}",
+        due=review.calculate_deadline(work.now) if outcome == "returned" else None,
     )
     work.record_integration_event(case.subject, reviewed)
     return case.subject

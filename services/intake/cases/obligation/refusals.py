@@ -24,12 +24,14 @@ class ObligationReportEmpty(Refused):
     """The report has no answer, text or file."""
 
     status = 422
+    field = "/text"
 
 
 class ObligationScanNotUploaded(Refused):
     """A file of the report was not uploaded for this applicant."""
 
     status = 422
+    field = "/scans"
 
 
 class ReportShowsBreach(Refused):
@@ -44,4 +46,5 @@ class ExtensionNotLater(Refused):
     """The new last day must lie from `earliest` to `latest`."""
 
     status = 422
+    field = "/until"
     param_names = ("earliest", "latest")

@@ -71,15 +71,16 @@ def _offer_announcement_for_breach(
         present["reasons"] = review.verdict.reason.text or ""
     if days:
         present["stop_since"] = days[1].isoformat()
+    preset = {"obligation": review.obligation.code}
     return CandidateCommand(
         "intend-demand-for-breach",
         handlers.announce_demand,
         {"application": review.case.application},
-        {"obligation": review.obligation.code},
+        preset,
         item=review.id,
         omitted_fields=() if days else ("stop_since",),
         required_fields=() if days else ("sum",),
-        example={"sum": "0.01" if most else None, "stop_since": present.get("stop_since")},
+        example={**preset, "sum": "0.01" if most else None, "stop_since": present.get("stop_since")},
         present_values=present,
         summary_values={
             "which_obligation": getattr(review.obligation.title, language),

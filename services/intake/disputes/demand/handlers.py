@@ -46,7 +46,7 @@ async def announce_demand(
         await limits.require_breach(work, review)
     days = limits.find_days_for_stop(chain, review, work.now)
     if command.stop_since and not (days and days[0] <= command.stop_since <= days[1]):
-        raise refusals.StopNotPossible().attach_to_field("stop_since")
+        raise refusals.StopNotPossible
     most = limits.calculate_most_to_demand(chain, review)
     limits.require_possible_sum(command.sum or Decimal(0), most, command.stop_since)
     intent = DemandIntended(

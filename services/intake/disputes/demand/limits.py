@@ -35,7 +35,7 @@ def require_possible_sum(amount: Decimal, most: Decimal, stop_since: date | None
     if not stop_since and not (amount and most):
         raise refusals.NothingToDemand
     if amount > most:
-        raise refusals.DemandTooLarge(most=f"{most:.2f}").attach_to_field("sum")
+        raise refusals.DemandTooLarge(most=f"{most:.2f}")
 
 
 async def require_breach(work: UnitOfWork, review: ObligationReview | None) -> None:

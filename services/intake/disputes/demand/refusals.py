@@ -10,6 +10,7 @@ class NothingToDemand(Refused):
 class DemandTooLarge(Refused):
     """The sum exceeds `most`: what was paid and is kept, what the act asks back for the breach, or what was announced."""
 
+    field = "/sum"
     param_names = ("most",)
 
 
@@ -19,6 +20,8 @@ class ObligationNotBreached(Refused):
 
 class StopNotPossible(Refused):
     """The obligation has no `stop`, or the day is not one from the application until today that the benefit covers."""
+
+    field = "/stop_since"
 
 
 class DemandNotAnnounced(Refused):

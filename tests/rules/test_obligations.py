@@ -1,0 +1,59 @@
+"""An obligation's days, and what a breach asks back."""
+
+from datetime import date
+from fractions import Fraction
+
+import pytest
+
+from shared.procedure.calculator import Calculator
+from shared.procedure.format import Procedure
+from shared.procedure.obligation_calculation import calculate_last_day, check_breach, list_review_days
+from shared.procedure.obligation_checks import check_obligations
+from shared.procedure.obligations import GrantFacts
+from shared.procedure.rule_checks import check_fields_and_rules
+from tests.rules.acts import RECEIVED, build_edition, build_procedure_data
+
+SIGNED = date(2026, 3, 31)
+FIELDS = "[{code: sold, type: integer, entered_in: keep}]"
+KEEP = {
+    "code": "keep",
+    "until": "add_months(paid, 6)",
+    "every": "quarter",
+    "breach": "sold > 0",
+    "repay": "granted * sold / 3",
+}
+
+
+@pytest.fixture(scope="module")
+def edition():
+    return build_edition(fields=FIELDS, obligations=[KEEP])
+
+
+def test_days_count_from_the_payment_and_skip_the_day_of_signing(edition):
+    [keep] = edition.procedure.obligations
+    unpaid = GrantFacts(Fraction(1000), SIGNED)
+    assert calculate_last_day(Calculator(edition, {}, RECEIVED, grant=unpaid), keep) is None
+    paid = unpaid._replace(paid=date(2026, 5, 31))
+    last_day = calculate_last_day(Calculator(edition, {}, RECEIVED, grant=paid), keep)
+    assert list_review_days(keep, SIGNED, last_day) == [date(2026, 6, 30), date(2026, 9, 30), date(2026, 11, 30)]
+
+
+@pytest.mark.parametrize(
+    ("answers", "finding"),
+    [({}, (None, None)), ({"sold": "0"}, (False, None)), ({"sold": "2"}, (True, 600)), ({"sold": "4"}, (True, 900))],
+)
+def test_breach_asks_back_no_more_than_the_grant(edition, answers, finding):
+    calculator = Calculator(edition, answers, RECEIVED, grant=GrantFacts(Fraction(900), SIGNED))
+    assert check_breach(calculator, edition.procedure.obligations[0]) == finding
+
+
+def test_decision_cannot_read_what_follows_it():
+    data = build_procedure_data(FIELDS, grounds="[{code: large, when: granted > 1}]", obligations=[KEEP])
+    [fault] = check_fields_and_rules(Procedure.model_validate(data))
+    assert "granted is known only after the grant" in fault.message
+
+
+@pytest.mark.parametrize(("key", "value"), [("code", "income"), ("stop", "sold-out")])
+def test_obligation_needs_its_own_code_and_a_known_stop(key, value):
+    procedure = Procedure.model_validate(build_procedure_data(obligations=[KEEP | {key: value}]))
+    assert [fault.loc for fault in check_obligations(procedure)] == [("obligations", 0, key)]
