@@ -90,7 +90,8 @@ async def test_demands_never_exceed_what_is_kept_and_outlive_a_quashed_revocatio
     assert await grant.audit_debt() == 550_000
     await grant.do("complain", by="applicant", about="revocation")
     await grant.do("satisfy-complaint")
-    await grant.do("reverse-contract-entry", "commission A")
+    assert await grant.player.play(Move("reverse-contract-entry", at="commission A", nth=1))  # The voluntary return
+    assert grant.player.bank.received["A"] == 600_000
     assert await grant.audit_debt() == 300_000
     demanded = [event for event in grant.player.bank.events if "repayment.demanded" in event["type"]]
     assert [event["data"]["sum"] for event in demanded] == ["100000.00", "200000.00"]
