@@ -591,7 +591,7 @@ scoring:
   POST /evaluations/{evaluation}/agreement: evaluated-body
   POST /evaluations/{evaluation}/objections: evaluated-body
   POST /evaluations/{evaluation}/documents: evaluated-body
-  GET /evaluations/{evaluation}/documents/{digest}: sheet-readers no-example
+  GET /evaluations/{evaluation}/documents/{digest}: sheet-readers
   POST /evaluations/{evaluation}/documents/{digest}/removal: evaluator evaluated-body
   POST /evaluations/{evaluation}/receipt: evaluated-body
   POST /evaluations/{evaluation}/approval: evaluator

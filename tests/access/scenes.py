@@ -15,6 +15,7 @@ from reglament.demo.policies import enable_policies_temporarily
 from reglament.examples.format import ExampleCase, ScriptedCaseAction, parse_local_time
 from reglament.examples.loading import load_example_case
 from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.agencies import AgencyRight
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import ActingPortal, issue_token, verify_token
@@ -297,7 +298,14 @@ async def fill_draft(installation: Installation, case: Scene) -> Scene:
 
 async def approve_evaluation(installation: Installation) -> Scene:
     driver = await open_evaluation(installation)
-    approved = await driver.run_to_approval()
+    await driver.import_table()
+    await driver.compute_and_send()
+    files = {"file": ("act.pdf", make_sample_scan_pdf("act"))}
+    digest = (await driver.body_client.command(driver.path("documents"), files=files))["id"]
+    objection = {"ground": "fact-wrong", "words": "The act was withdrawn.", "scans": [digest]}
+    await driver.body_client.command(driver.path("objections"), objection)
+    await driver.authority.command(driver.path("objections/1/answer"), {"upheld": False, "words": "It stands."})
+    approved = await driver.agree_and_approve()
     organisation = (await driver.authority.get(driver.path("organisations"), after=approved["after"]))["items"][0][
         "bin"
     ]
@@ -307,6 +315,7 @@ async def approve_evaluation(installation: Installation) -> Scene:
         "evaluation": driver.evaluation,
         "subject": driver.evaluation,
         "bin": organisation,
+        "digest": digest,
         "body": driver.body,
         "part": "state-enterprises",
     }

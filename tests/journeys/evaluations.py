@@ -37,6 +37,9 @@ class EvaluationDriver:
     async def run_to_approval(self) -> Json:
         await self.import_table()
         await self.compute_and_send()
+        return await self.agree_and_approve()
+
+    async def agree_and_approve(self) -> Json:
         await self.body_client.command(self.path("agreement"))
         digest = (await self.authority.get(self.path()))["to_sign"]["digest"]
         return await self.authority.command(self.path("approval"), {"digest": digest})
