@@ -73,6 +73,7 @@ nav:
           - guides/kk/head.md
           - guides/kk/evaluator.md
           - guides/kk/operator.md
+          - guides/kk/grants.md
       - Русский:
           - guides/ru/applicant.md
           - guides/ru/clerk.md
@@ -82,6 +83,7 @@ nav:
           - guides/ru/head.md
           - guides/ru/evaluator.md
           - guides/ru/operator.md
+          - guides/ru/grants.md
   - Regulations:
       - regulations/tutorial.md
       - regulations/example.md

@@ -10,7 +10,7 @@ from markupsafe import Markup
 
 GUIDES_DIR = Path(__file__).with_name("guides")
 GUIDE_LANGUAGES = ("kk", "ru")
-GUIDE_NAMES = ("applicant", "clerk", "executor", "expert", "commission", "head", "evaluator", "operator")
+GUIDE_NAMES = ("applicant", "clerk", "executor", "expert", "commission", "head", "evaluator", "operator", "grants")
 SECTION_START_PATTERN = re.compile(r'^<a id="([a-z-]+)"></a>\n\n## (.+)\n', re.MULTILINE)
 GUIDE_LINK_PATTERN = re.compile(r'href="([a-z]+)\.md')
 PICTURE_PATTERN = re.compile(r'<img src="([a-z-]+\.webp)"[^>]*>')
