@@ -53,5 +53,5 @@ def _get_api_path(visit: PortalRequestContext) -> str:
 
 ROUTES: tuple[PageRoute, ...] = (
     ("/acts/{act}/{procedure}/contract-text", contract_text_page, GET_AND_POST),
-    ("/acts/{act}/{procedure}/sample-contract", download_sample_contract, ()),
+    ("/acts/{act}/{procedure}/contract-text/paper", download_sample_contract, ()),
 )
