@@ -6,8 +6,6 @@ from datetime import date
 from fractions import Fraction
 from typing import Any
 
-from shared.procedure.obligations import GrantFacts, Obligation
-
 from shared.documents.typed_answers import build_typed_answers_values
 from shared.documents.values import BilingualText, format_date_in_kazakh_and_russian, to_bilingual_text
 from shared.procedure.act import RegulationEdition
@@ -15,6 +13,7 @@ from shared.procedure.calculator import Calculator
 from shared.procedure.display_names import format_time_limit
 from shared.procedure.explanation import format_decimal
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
+from shared.procedure.obligations import GrantFacts, Obligation
 from shared.rules.evaluation import CalculationFailed
 from shared.rules.expression import Call, Expression, Name
 from shared.rules.numbers import round_half_up
