@@ -1,0 +1,195 @@
+"""A department sets up a call on an empty installation, and takes it to a report and a repayment, using only the pages."""
+
+from dataclasses import dataclass, field
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+from openpyxl import load_workbook
+
+from reglament.demo.environment import make_fictional_iban
+from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
+from tests.browser.grants.department import Department, run_department
+from tests.browser.plain_page import PlainPage, read_text
+from tests.documents.pdf_text import extract_pdf_text
+from tests.support.scans import build_pdf
+from tests.support.variations import exhaustive_case
+from tests.support.waiting import eventually
+
+OFFICE = "Управление предпринимательства области Абай"
+STAFF = {
+    "clerk": "Канцелярия",
+    "executor": "Исполнитель",
+    "head": "Руководитель",
+    "institute": "Руководитель института",
+    "expert": "Эксперт",
+    "secretary": "Секретарь комиссии",
+    "chair": "Председатель комиссии",
+    "member-1": "Член комиссии",
+    "member-2": "Член комиссии",
+}
+VALUES = {
+    "first_call/opens": "2026-04-01T09:00",
+    "first_call/closes": "2026-04-17T18:00",
+    "first_call/tenge": "40 000 000",
+    "rules/least_own_percent/value": "25",
+    "pass_mark/value": "12",
+    "requisites/provider/bin": "100140000003",
+    "requisites/provider/address": "Семей, Абай көшесі, 1",
+    "requisites/provider/account": "KZ86125KZT5004100100",
+}
+SCAN = ("scan.pdf", build_pdf(pages=1))
+
+
+@dataclass
+class Project:
+    index: int
+    own: int = 500_000
+    points: int = 7
+    is_recommended: bool = True
+    id: str = field(init=False)
+
+    def __post_init__(self) -> None:
+        self.amount = 1_000_000 + 10_000 * self.index
+        self.iin = make_valid_iin_or_bin(f"{50 + self.index}010140001")
+        self.iban = make_fictional_iban(self.iin)
+
+
+async def run_command(department: Department, user: str, case: Project, command: str, answers: dict = {}) -> PlainPage:  # noqa: B006
+    page = await department.open(user, f"/cases/{case.id}/{command}")
+    assert page.response.url.path.endswith(command), page.read()
+    await page.submit(answers, page.read("h1"))
+    return page
+
+
+def list_values(page: PlainPage, name: str) -> list[str]:
+    return [one.get("value") for one in page.select(f"main [name={name}]")]
+
+
+async def set_up_call(department: Department) -> None:
+    page = await department.open("operator")
+    first = {"number": make_valid_iin_or_bin("64040430004"), "name": "Арман", "password": DEMO_PASSWORD}
+    await page.submit({"code": await department.read_first_code(), **first})
+    await page.follow(text="Choose a regulation")
+    await page.follow("a[href*=example-grants-2026/innovation]")
+    policies = [box.get("value") for box in page.select("[name=policies][checked]")]
+    policies.remove("strong-login")
+    act = {"code": "abai-2026", "prefix": "ABA", "number": "12", "adopted": "2026-03-02", "since": "2026-03-02"}
+    await page.submit(act | {"name.kk": OFFICE, "name.ru": OFFICE, "policies": policies})
+    await page.submit({f"innovation/{name}": value for name, value in VALUES.items()}, "Check before publishing")
+    await page.submit(button="Publish")
+
+    numbers = {user: make_valid_iin_or_bin(f"{70 + n}072745001") for n, user in enumerate(STAFF)}
+    rows = [f"{numbers[user]};Сәуле {'АБВГДЕЖЗИ'[n]}ханова;{STAFF[user]};{OFFICE}" for n, user in enumerate(STAFF)]
+    await department.open("operator", "/people/import-staff")
+    await page.submit({"file": ("staff.csv", "\n".join(["ИИН;ФИО;Роль;Учреждение", *rows]).encode())})
+    for user, code in zip(STAFF, page.select(".slip strong"), strict=True):
+        await department.choose_password(user, numbers[user], read_text(code))
+    await page.goto("/bodies/form-body")
+    await page.submit()
+    for seat, choice in (("chair", 0), ("secretary", 0), ("member", 0), ("member", -1)):
+        await page.follow(f"a[href*=appoint?item={seat}]")
+        await page.submit({"account": list_values(page, "account")[choice]})
+    page = await department.open("head", "/budgets/abai/set-budget?item=2026")
+    await page.submit({"amount": "40 000 000"})
+
+
+async def register(department: Department, project: Project) -> None:
+    """Nobody has an e-mail address or a cabinet, which makes the most work for the office."""
+    page = await department.open("clerk", "/services/abai-2026/innovation/register")
+    applicant = {"kind": "entrepreneur", "number": project.iin, "name": "Әлия Нұрланова", "phone": "87011234567"}
+    answers = {"title": f"=Жоба {project.index}", "kind_of_activity": "Аспап жасау", "amount": project.amount}
+    answers |= {"project_months": 1, "jobs": 2, "budget.1.item": "Жабдық"}
+    answers |= {"budget.1.from_grant": project.amount, "budget.1.own_funds": project.own}
+    await page.submit(
+        {f"applicant.{name}": value for name, value in applicant.items()}
+        | {f"project.{name}": str(value) for name, value in answers.items()}
+        | {"documents.registration.scan": SCAN, "documents.business-plan.scan": SCAN}
+        | {"applicant.language": "ru", "consent": "yes"},
+        "Register",
+    )
+    project.id = page.response.url.path.split("/")[2]
+
+
+async def examine(department: Department, projects: list[Project]) -> None:
+    ids = ",".join(project.id for project in projects)
+    for command in ("admit", "send-materials"):
+        await (await department.open("executor", f"/selection/{command}?all={ids}")).submit()
+    page = await department.open("institute", f"/selection/name-experts?all={ids}")
+    await page.submit({"experts": list_values(page, "experts")})
+    for project in projects:
+        for command in ("opine", "conclude"):
+            page = await department.open("expert", f"/cases/{project.id}/{command}")
+            findings = {one.get("name"): "7" for one in page.select("main [required]")}
+            await page.submit(findings | {"recommended": str(project.is_recommended).lower()})
+
+
+async def hand_over(page: PlainPage) -> None:
+    await page.follow("a[href=/hand-overs]")
+    await page.submit({one.get("name"): "in-person" for one in page.select("select[name*=way-]")})
+
+
+async def rank(department: Department, projects: list[Project], ineligible: Project) -> None:
+    department.clock.move_to("2026-04-20 10:00")
+    agenda = {"starts_at": "2026-04-23T10:00", "place": "3", "agenda": [project.id for project in projects]}
+    await run_command(department, "executor", ineligible, "convene", agenda)
+    department.clock.move_to("2026-04-23 10:30")
+    page = await department.open("secretary")
+    await page.follow("main a[href*=/sittings/]")
+    sitting = page.response.url.path
+    await page.follow("[data-command=call-roll]")
+    await page.submit({"present": (members := list_values(page, "present"))})
+    for member in members:
+        await page.goto(f"{sitting}/points/{member}")
+        await page.submit({f"{one.id}.{code}": str(one.points) for one in projects for code in ("need", "plan")})
+    await page.follow(f"#item-{ineligible.id} [data-command=exclude-application]")
+    await page.submit({"ground": "low-co-financing", "reasons": "Своих средств меньше четверти."})
+    await page.follow("[data-command=close-ranking]")
+    await page.submit()
+    await hand_over(await department.open("clerk"))
+    department.clock.move_to("2026-04-28 10:00")
+    for user, step in (("secretary", "draw"), ("member-1", "sign"), ("member-2", "sign"), ("chair", "approve")):
+        await (await department.open(user, f"{sitting}/{step}-protocol")).submit()
+
+
+async def sign_contracts(department: Department, winners: list[Project]) -> None:
+    clerk = await department.open("clerk")
+    await clerk.follow("a[href*=/selection/notify]")
+    await clerk.submit()
+    await department.settle()
+    await hand_over(clerk)
+    await department.open("clerk")
+    await clerk.follow("a[href*=/selection?all=]")
+    await clerk.submit({f"{one.id}.requisites.applicant.account": one.iban for one in winners})
+
+    head = await department.open("head", "/payments")
+    await head.follow("a[href*=/selection/confirm-request]")
+    assert (head.select("[name=case][checked]"), winners[0].iban in head.read(f"#case-{winners[0].id}")) == ([], True)
+    await head.submit({"case": [one.id for one in winners]})
+    await head.follow("a[href*=/selection?all=]")
+    assert "although the experts advise against" in head.read(f"#case-{winners[0].id}")
+    await head.submit()
+
+    await clerk.follow("a[href*=/selection?all=]")
+    contracts = extract_pdf_text(await clerk.download(text="All contracts"))
+    assert all(one.iban in contracts for one in winners)
+    await clerk.submit({f"{one.id}.scan": SCAN for one in winners})
+
+
+async def read_workbook(page: PlainPage, link: str) -> list[dict]:
+    headings, *rows = load_workbook(BytesIO(await page.download(text=link)), data_only=True).active.values
+    return [dict(zip(headings, row, strict=True)) for row in rows]
+
+
+async def pay(department: Department, winners: list[Project]) -> None:
+    page = await department.open("executor", "/payments")
+    await page.follow("a[href=/grants]")
+    orders = await read_workbook(page, "The accountant's table")
+    shown = [(row["BIN or IIN"], row["Account (IBAN)"], row["Sum, tenge"]) for row in orders]
+    assert shown == [(one.iin, one.iban, one.amount) for one in winners]
+    await page.follow(text="Record the payments")
+    await page.submit({"on": "2026-04-28"} | {f"{one.id}.reference": f"PP-{one.index}" for one in winners})
+    assert await read_workbook(page, "The accountant's table") == []
+    page = await department.open("head", "/payments")
+    await page.follow("a[href*=/selection/confirm-request]")
+    await page.submit()
