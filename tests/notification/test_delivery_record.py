@@ -7,8 +7,8 @@ import pytest
 
 from services.notification.cabinet.state import build_application_state
 from services.notification.delivery.channels import calculate_end_of_wait, list_channels_worth_waiting_for
-from services.notification.delivery.notices import list_undelivered_notices
 from services.notification.delivery.papers import build_letter
+from services.notification.tracking.notices import list_undelivered_notices
 from shared.case.disputes.grievances import list_contestable_decisions
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.contracts.commission import GrantStopped

@@ -8,10 +8,10 @@ from pydantic import AwareDatetime
 from pydantic_core import from_json
 
 from services.notification.delivery import projections
-from services.notification.delivery.notices import find_notice
 from services.notification.delivery.papers import build_letter
 from services.notification.delivery.queries import describe_deliveries, describe_task
 from services.notification.delivery.schemas import HandOverCount, NoticeDeliveryResponse, NoticeToHandOver
+from services.notification.tracking.notices import find_notice
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.people.read_access import (

@@ -5,11 +5,11 @@ from typing import Literal
 from uuid import UUID
 
 from services.notification.deadline.rules import load_reminder_rules
-from services.notification.delivery.notices import Notice
 from services.notification.mail.deliver import NO_ADDRESS_FAILURE_REASON
 from services.notification.mail.domain import DeliveryChannel
 from services.notification.sms.selection import is_excluded_from_sms
 from services.notification.sms.texts import has_sms_text
+from services.notification.tracking.notices import Notice
 from shared.calendar.deadline import compute_deadline
 from shared.case.case import Case
 from shared.case.delivery.record import is_text_only_in_cabinet

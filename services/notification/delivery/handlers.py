@@ -5,8 +5,8 @@ from uuid import UUID
 
 from services.notification.delivery import refusals
 from services.notification.delivery.commands import KeepEarlyDecision, RecordHandOver
-from services.notification.delivery.early_decisions import find_early_decisions
-from services.notification.delivery.notices import Notice, find_notice, list_undelivered_notices
+from services.notification.tracking.early_decisions import find_early_decisions
+from services.notification.tracking.notices import Notice, find_notice, list_undelivered_notices
 from shared.case.case import Case
 from shared.case.delivery.record import Delivery, find_hand_over
 from shared.case.loading import load_case

@@ -7,7 +7,7 @@ from services.notification.cabinet.messages import get_main_result_document_code
 from services.notification.cabinet.next_step import describe_turn
 from services.notification.cabinet.titles import join_document_titles
 from services.notification.cabinet.turns import find_turn_of_notice
-from services.notification.delivery.notices import Notice
+from services.notification.tracking.notices import Notice
 from shared.case.case import Case
 from shared.case.disputes.complaint_period import find_decision_event
 from shared.case.disputes.complaints import list_complaints

@@ -13,8 +13,8 @@ from services.notification.delivery.channels import (
     find_channel_outcomes,
     list_channels_worth_waiting_for,
 )
-from services.notification.delivery.notices import Notice, find_lapse_time, list_undelivered_notices
 from services.notification.delivery.papers import find_paper_url
+from services.notification.tracking.notices import Notice, find_lapse_time, list_undelivered_notices
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case
 from shared.case.people.address import get_applicant_address

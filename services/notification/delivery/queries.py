@@ -5,12 +5,12 @@ from typing import Any
 
 from services.notification.cabinet.turns import list_applicant_turns
 from services.notification.delivery.channels import find_channel_outcomes
-from services.notification.delivery.early_decisions import find_early_decisions
-from services.notification.delivery.notices import Notice, does_notice_matter, list_notices
 from services.notification.delivery.papers import find_paper_url
 from services.notification.delivery.projections import fetch_undelivered_notices
 from services.notification.delivery.schemas import DeliveryState, NoticeDeliveryResponse, NoticeToHandOver
 from services.notification.sms.texts import compose_sms_text
+from services.notification.tracking.early_decisions import find_early_decisions
+from services.notification.tracking.notices import Notice, does_notice_matter, list_notices
 from shared.calendar.deadline import compute_applicant_deadline
 from shared.calendar.term import Term
 from shared.case.case import Case

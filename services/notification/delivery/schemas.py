@@ -6,8 +6,8 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.notification.delivery.channels import ChannelOutcome
-from services.notification.delivery.notices import NoticeKind
 from services.notification.mail.domain import DeliveryChannel
+from services.notification.tracking.notices import NoticeKind
 from shared.case.delivery.record import NoticeWay
 
 DeliveryState = Literal["delivered", "excused", "sending", "to-hand-over", "not-recorded"]

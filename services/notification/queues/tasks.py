@@ -34,8 +34,8 @@ from services.notification.deadline.reminders import (
     was_deadline_reminder_sent,
 )
 from services.notification.deadline.rules import load_escalation_rules
-from services.notification.delivery.early_decisions import find_early_decisions
 from services.notification.queues.obligations import iter_obligation_tasks
+from services.notification.tracking.early_decisions import find_early_decisions
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.case import Case
 from shared.case.deadlines.limits import (

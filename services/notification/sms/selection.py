@@ -4,9 +4,9 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from services.notification.delivery.notices import does_notice_matter, find_notice
 from services.notification.mail.notices import NEW_EMAIL_ADDRESS_DISTRUST_PERIOD
 from services.notification.sms.rules import KAZAKH_MOBILE_PATTERN
+from services.notification.tracking.notices import does_notice_matter, find_notice
 from shared.case.case import Case
 from shared.case.disputes.stops import find_active_decision_to_stop_benefit, find_stop_for_death
 from shared.case.takeover import find_first_act_since_takeover

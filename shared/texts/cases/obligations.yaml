@@ -115,9 +115,6 @@ problems:
   obligation-report-empty:
     title: {kk: "Есеп бос", ru: "Отчёт пуст", en: "The report is empty"}
     fix: {kk: "Түсініктеме жазыңыз немесе файл тіркеңіз.", ru: "Напишите пояснение или приложите файл.", en: "Write a comment or attach a file."}
-  obligation-scan-not-uploaded:
-    title: {kk: "Есептің файлы жүктелмеген", ru: "Файл отчёта не загружен", en: "A file of the report was not uploaded"}
-    fix: {kk: "Файлды қайта тіркеңіз.", ru: "Приложите файл ещё раз.", en: "Attach the file again."}
   report-shows-breach:
     title: {kk: "Есептегі жауаптар бойынша міндеттеме бұзылған", ru: "По ответам в отчёте обязательство нарушено", en: "The answers in the report show a breach"}
     fix: {kk: "Бұзушылықты тіркеңіз немесе есепті қайтарыңыз.", ru: "Зафиксируйте нарушение или верните отчёт.", en: "Record the breach, or return the report."}

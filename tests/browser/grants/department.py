@@ -13,6 +13,7 @@ import httpx
 from reglament.client.first_operator import told_if_needed
 from reglament.demo.people import DEMO_PASSWORD
 from reglament.storage.home import InstallationHome
+from services.notification.queues.remind import send_due_reminders
 from tests.browser.plain_page import PlainPage
 from tests.journeys.installation import CASE_SERVICES, Installation
 from tests.journeys.links import PartitionableSystem
@@ -37,7 +38,7 @@ class ShiftedClock:
 
 @dataclass
 class Department:
-    """`shown` lists every page and file that anybody has been sent."""
+    """`shown` lists every page that anybody has been sent."""
 
     installation: Installation
     clock: ShiftedClock
@@ -69,6 +70,11 @@ class Department:
     async def read_first_code(self) -> str:
         return CODE_PATTERN.findall(await told_if_needed(self.installation.url, self.installation.home))[-1]
 
+    async def pass_time(self, until: str) -> None:
+        await self.settle()
+        self.clock.move_to(until)
+        await send_due_reminders(self.installation.system.nodes["notification"])
+
     async def settle(self) -> None:
         since, self._settled_at = self._settled_at, datetime.now(UTC)
         pools = [self.installation.system.nodes[service].store.pool for service in CASE_SERVICES]
@@ -76,7 +82,7 @@ class Department:
             await self.installation.wait_until_consistent(subject)
 
     async def _count(self, response: httpx.Response) -> None:
-        if not response.is_redirect:
+        if response.headers.get("content-type", "").startswith("text/html"):
             self.shown.append(response.url.path)
 
 

@@ -14,7 +14,6 @@ from tests.browser.plain_page import PlainPage, read_text
 from tests.documents.pdf_text import extract_pdf_text
 from tests.support.scans import build_pdf
 from tests.support.variations import exhaustive_case
-from tests.support.waiting import eventually
 
 OFFICE = "Управление предпринимательства области Абай"
 STAFF = {
@@ -126,7 +125,8 @@ async def examine(department: Department, projects: list[Project]) -> None:
 
 async def hand_over(page: PlainPage) -> None:
     await page.follow("a[href=/hand-overs]")
-    await page.submit({one.get("name"): "in-person" for one in page.select("select[name*=way-]")})
+    while ways := page.select("select[name*=way-]"):
+        await page.submit({one.get("name"): "in-person" for one in ways})
 
 
 async def rank(department: Department, projects: list[Project], ineligible: Project) -> None:
@@ -150,6 +150,14 @@ async def rank(department: Department, projects: list[Project], ineligible: Proj
     department.clock.move_to("2026-04-28 10:00")
     for user, step in (("secretary", "draw"), ("member-1", "sign"), ("member-2", "sign"), ("chair", "approve")):
         await (await department.open(user, f"{sitting}/{step}-protocol")).submit()
+
+
+async def refuse_and_take_complaint(department: Department, loser: Project) -> None:
+    await run_command(department, "clerk", loser, "notify")
+    await hand_over(await department.open("clerk"))
+    await run_command(department, "clerk", loser, "register-complaint", {"text": "Не согласна с исключением."})
+    page = await department.open("head", f"/cases/{loser.id}")
+    assert all(text in page.read() for text in ("Не согласна с исключением.", "below the required share"))
 
 
 async def sign_contracts(department: Department, winners: list[Project]) -> None:
@@ -193,3 +201,69 @@ async def pay(department: Department, winners: list[Project]) -> None:
     page = await department.open("head", "/payments")
     await page.follow("a[href*=/selection/confirm-request]")
     await page.submit()
+
+
+async def enter_report(department: Department, project: Project, unspent: int) -> None:
+    answers = {"spent": project.amount - unspent, "own_spent": project.own, "jobs_created": 2}
+    typed = {f"answers.{name}": str(value) for name, value in answers.items()}
+    await run_command(
+        department, "clerk", project, "enter-report", typed | {"text": "На бумаге", "scans.files.scan": SCAN}
+    )
+
+
+async def review_reports(department: Department, timely: Project, late: Project) -> None:
+    """Paid on 28 April, a project of one month reports a month after its end. 28 June is a Sunday."""
+    await department.pass_time("2026-06-01 10:00")
+    await enter_report(department, timely, unspent=0)
+    await run_command(department, "executor", timely, "accept-report")
+    await hand_over(await department.open("clerk"))
+    await department.pass_time("2026-07-01 10:00")
+    assert "was due on 29 June" in (await department.open("head", "/grants")).read_row(f"/cases/{late.id}")
+
+    await enter_report(department, late, unspent=300_000)
+    await run_command(department, "executor", late, "record-breach", {"reason": "Станок не куплен."})
+    await run_command(department, "head", late, "intend-demand-for-breach")
+    await hand_over(await department.open("clerk"))
+    await department.pass_time("2026-07-08 10:00")
+    await run_command(department, "head", late, "demand-repayment")
+    repayment = {"sum": "200 000", "on": "2026-07-08", "reference": "PP-100"}
+    await run_command(department, "executor", late, "record-contract-repayment", repayment)
+    await run_command(department, "head", late, "confirm-request")
+
+
+@pytest.mark.own_installation
+@pytest.mark.parametrize(("count", "total"), [(2, 2_010_000), exhaustive_case(30, 34_350_000)])
+async def test_call_runs_from_its_set_up_to_a_repayment(tmp_path: Path, count: int, total: int) -> None:
+    """The best project brings 400,000 of 1,800,000 tenge: enough for the template's 20 %, but not for the copy's 25 %."""
+    winners = [Project(index, is_recommended=index > 0) for index in range(count)]
+    ineligible = Project(40, own=400_000, points=9)
+    projects = [*winners, ineligible]
+    async with run_department(tmp_path / "home", "2026-04-01 10:00") as department:
+        await set_up_call(department)
+        for project in projects:
+            await register(department, project)
+        await examine(department, projects)
+        await rank(department, projects, ineligible)
+        await refuse_and_take_complaint(department, ineligible)
+
+        department.shown.clear()
+        await sign_contracts(department, winners)
+        await pay(department, winners)
+        assert len(department.shown) <= 25, department.shown
+        await review_reports(department, *winners[:2])
+
+        rows = await read_workbook(await department.open("head", "/grants"), "All applications")
+        assert [row["Stage"] for row in rows] == ["Closed", "Owed", *["To report"] * (count - 2), "No grant"]
+        columns = (
+            "Project",
+            "Points",
+            "Repaid, tenge",
+            "Owed, tenge",
+            "New jobs",
+            "The project's budget: From own funds",
+        )
+        assert [rows[1][column] for column in columns] == ["=Жоба 1", 14, 200_000, 100_000, 2, 500_000]
+        statement = await department.open("head", "/payments/abai/statement")
+        expected = {"paid": total, "repaid": 200_000, "owed": 100_000, "available": 40_000_000 - total + 200_000}
+        for figure, tenge in expected.items():
+            assert f"{tenge:,} ₸".replace(",", " ") == statement.read(f"a[href*=?year=2026&figure={figure}]")

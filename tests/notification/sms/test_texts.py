@@ -6,9 +6,9 @@ from uuid import uuid4
 import pytest
 
 from services.notification.cabinet.messages import build_applicant_messages
-from services.notification.delivery.notices import KIND_BY_TEMPLATE
 from services.notification.sms.selection import is_excluded_from_sms, is_still_current
 from services.notification.sms.texts import fill_sms_text, has_sms_text
+from services.notification.tracking.notices import KIND_BY_TEMPLATE
 from shared.contracts.commission import GrantStopped
 from shared.contracts.conversation import MessagePosted
 from shared.contracts.money import GrantResumed

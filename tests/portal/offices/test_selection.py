@@ -83,12 +83,12 @@ async def test_empty_or_oversized_selection_is_refused_without_fetching_a_case(c
 
 async def test_outage_stops_the_run_and_a_retry_uses_the_same_key() -> None:
     ids = [str(uuid4()) for _ in range(3)]
-    state = {"number": "1", "applicant": {"name": "Күләш"}, "status": {"title": ""}, "result": None}
+    state = {"number": "1", "applicant": {"name": "Күләш"}, "status": {"code": "", "title": ""}, "result": None}
     api, requests = stub_api(**dict.fromkeys(ids, state), **{"pass-on": 503})
     browser = portal_browser(api, session=fake_token(role="chancellery"))
     with pytest.MonkeyPatch.context() as patch:
 
-        async def fetch_commands(*_: object) -> list[dict[str, Any]]:
+        async def fetch_commands(*_: object, **__: object) -> list[dict[str, Any]]:
             return [build_offer("pass-on")]
 
         patch.setattr("services.portal.offices.selection.fetching.fetch_case_commands", fetch_commands)
@@ -102,7 +102,7 @@ async def test_outage_stops_the_run_and_a_retry_uses_the_same_key() -> None:
 
 
 async def test_form_keeps_its_key_through_an_ended_session(monkeypatch: pytest.MonkeyPatch) -> None:
-    state = {"number": "1", "applicant": {"name": "Күләш"}, "status": {"title": ""}, "result": None}
+    state = {"number": "1", "applicant": {"name": "Күләш"}, "status": {"code": "", "title": ""}, "result": None}
     api, _ = stub_api(**{CASE_ID: state, "pass-on": 401})
     offers = AsyncMock(return_value=[build_offer("pass-on")])
     monkeypatch.setattr("services.portal.offices.selection.fetching.fetch_case_commands", offers)

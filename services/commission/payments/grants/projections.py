@@ -75,7 +75,7 @@ def _collect_facts(case: Case) -> CallApplicationFacts:
         requested=case.requested_amount or None,
         is_recommended=collect_merit_facts(case).recommended,
         points=vote.points if vote else None,
-        granted=None if stage in ("undecided", "not-granted") else get_contract_sum(case),
+        granted=get_contract_sum(case) if stage == "to-sign" or _has_contract_in_force(case) else None,
         unsigned_by=signing.missing_parts if signing else (),
         sign_by=case.calendar.to_local_date(sign_by) if sign_by else None,
         signed_on=case.calendar.to_local_date(ended.at) if ended and _has_contract_in_force(case) else None,
@@ -93,7 +93,7 @@ def _find_stage(case: Case, owed: str | None, reviews: Sequence[ObligationReview
     if not case.progress.ended:
         return "to-sign" if is_money_grant_in_force(case) and is_sitting_protocol_final(case) else "undecided"
     if not _has_contract_in_force(case):
-        return "not-granted"
+        return "to-report" if reviews else "not-granted"  # A declined successor has the earlier contract's obligations.
     if Decimal(owed or 0):
         return "owed"
     if is_contract_money_on_its_way(case) or find_contract_task(case):

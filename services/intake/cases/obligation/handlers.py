@@ -18,7 +18,7 @@ from shared.contracts.obligations import ObligationExtended, ObligationReported,
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.documents import find_document_metadata_by_digest
+from shared.kernel.store.documents import require_stored_documents
 from shared.procedure.display_names import get_built_in_title
 from shared.web.command_execution import build_event_actor
 from shared.web.command_router import CommandRouter
@@ -52,9 +52,7 @@ async def report_on_obligation(
     if case.calendar.to_local_date(work.now) < found.opens_on:
         raise refusals.ReportPeriodNotBegun(since=found.opens_on)
     answers = await accept_report_answers(work, found, command.answers)
-    scans = list(dict.fromkeys(command.scans))
-    if len(await find_document_metadata_by_digest(work.store.pool, case.person, scans)) < len(scans):
-        raise refusals.ObligationScanNotUploaded
+    scans = await require_stored_documents(work.store.pool, case.person, command.scans)
     if not (answers or command.text or scans):
         raise refusals.ObligationReportEmpty
     report = ObligationReported(
@@ -63,7 +61,7 @@ async def report_on_obligation(
         review=found.number,
         answers=pack_answers(case.person, answers),
         text=Personal(person=case.person, text=command.text) if command.text else None,
-        scans=tuple(scans),
+        scans=scans,
         is_by_official=sender == "office",
     )
     work.record_integration_event(case.subject, report)

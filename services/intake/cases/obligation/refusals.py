@@ -27,13 +27,6 @@ class ObligationReportEmpty(Refused):
     field = "/text"
 
 
-class ObligationScanNotUploaded(Refused):
-    """A file of the report was not uploaded for this applicant."""
-
-    status = 422
-    field = "/scans"
-
-
 class ReportShowsBreach(Refused):
     """By the act's condition, the report's answers are a breach."""
 

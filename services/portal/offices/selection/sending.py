@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from services.portal.api_client import ApiError
 from services.portal.attachments import encode_command_body
@@ -29,7 +29,7 @@ class BulkRun:
     visit: PortalRequestContext
     action: BulkAction
     submitted: SubmittedForm
-    files: SubmittedForm
+    files: SubmittedForm = field(default_factory=dict)
     after: str = ""
 
     @property
@@ -92,7 +92,7 @@ class BulkRun:
 
     async def _send(self, case: ActionCase, dry_run: str | None = None, **signature: object) -> None:
         form, zone = self.action["form"], self.action["zone"]
-        fields = [field for field in await build_form_fields(form, fetch_no_options) if field.kind != "signature"]
+        fields = [one for one in await build_form_fields(form, fetch_no_options) if one.kind != "signature"]
         common = build_request_body(form, fields, self.submitted, zone)
         own = build_request_body({}, await build_row_fields(case), {**self.submitted, **self.files}, zone)
         key = f"{self.submitted.get('key', [''])[0]}:{case['id']}"
