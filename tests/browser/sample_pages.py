@@ -177,7 +177,7 @@ SAMPLE_PAGES = (
     SamplePage("disclosures", "applicant", "/account/disclosures"),
     SamplePage("history", "auditor", "/cases/{voted}/history"),
     SamplePage("openings", "auditor", "/cases/{late}/openings"),
-    SamplePage("openings-of-evaluation", "auditor", "/evaluations/{evaluation}/openings"),
+    SamplePage("openings-of-evaluation", "auditor", "/evaluations/{objected}/openings"),
     SamplePage("openings-of-person", "auditor", "/people/{applicant}/openings"),
     SamplePage("evaluations", "evaluator", "/evaluations"),
     SamplePage("evaluations-batch", "evaluator", "/evaluations/batches/compute-points"),

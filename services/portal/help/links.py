@@ -75,6 +75,8 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/hand-overs": {ANY_ROLE: "clerk#hand-over"},
     "/cases/*/*hand-over": {ANY_ROLE: "clerk#hand-over"},
     "/selection/notify": {"executor": "executor#notify", ANY_ROLE: "clerk#forward"},
+    "/selection/*contract*": {ANY_ROLE: "grants#contracts"},
+    "/selection/record-signature": {ANY_ROLE: "grants#contracts"},
     "/selection*": {"head": "head#decide", "chancellery": "clerk#forward", "executor": "executor#queue"},
     "/sittings": {ANY_ROLE: "commission#past"},
     "/sittings/*/exclude-application": {ANY_ROLE: "commission#exclude"},
