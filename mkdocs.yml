@@ -50,6 +50,7 @@ nav:
       - handbook/benefit-reviews.md
       - handbook/payments.md
       - handbook/debts.md
+      - handbook/obligations.md
       - handbook/statement.md
       - handbook/takeover.md
       - handbook/new-year.md
