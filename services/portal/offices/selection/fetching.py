@@ -3,7 +3,12 @@
 import asyncio
 from collections.abc import Sequence
 
-from services.portal.api_client import CASE_HANDLING_SERVICES, ApiError, none_if_forbidden_or_not_found
+from services.portal.api_client import (
+    CASE_HANDLING_SERVICES,
+    MAX_ITEMS_PER_PAGE,
+    ApiError,
+    none_if_forbidden_or_not_found,
+)
 from services.portal.cases.state import CaseState, fetch_case_commands, fetch_case_state
 from services.portal.offices.selection.actions import SelectedCase, select_commands_allowed_in_bulk
 from services.portal.offices.selection.signing_table import COMMANDS_BY_TABLE
@@ -56,3 +61,10 @@ async def _fetch_examined_case(visit: PortalRequestContext, application: str, st
     name = state["applicant"]["name"] or visit.translate("applicant-erased")
     commands = select_commands_allowed_in_bulk(offers)
     return SelectedCase(application, state["number"], name, status="", has_ended=False, commands=commands)
+
+
+async def fetch_cases_in_queue(visit: PortalRequestContext, kind: str) -> list[str]:
+    """Return the cases in which the user has a task of this kind, also beyond the queue's first page."""
+    queue = await visit.api.read("/api/notification/v1/work", limit=MAX_ITEMS_PER_PAGE, after=visit.after)
+    own = (task for task in queue["items"] if task["kind"] == kind and visit.holds_role(task["role"], task["office"]))
+    return list(dict.fromkeys(task["application"] for task in own))

@@ -31,7 +31,7 @@ from services.portal.offices.selection.actions import (
     list_bulk_actions_available_for_some_cases,
 )
 from services.portal.offices.selection.contract_tables import COMMON_FIELDS_BY_CONTRACT_TABLE
-from services.portal.offices.selection.fetching import fetch_selected_cases
+from services.portal.offices.selection.fetching import fetch_cases_in_queue, fetch_selected_cases
 from services.portal.offices.selection.sending import BulkRun, build_row_fields
 from services.portal.offices.selection.signing_table import list_signing_tables
 from services.portal.stale_forms import are_alike
@@ -60,6 +60,8 @@ async def bulk_action_page(visit: PortalRequestContext) -> Response:
             }
             return await _submit(visit, texts, files)
     ids, back = _read_selected_ids(visit), _check_return_url(visit.request.query_params.get("back", ""))
+    if kind := visit.request.query_params.get("more"):
+        ids = list(dict.fromkeys([*ids, *await fetch_cases_in_queue(visit, kind)]))[:MAX_SELECTED_CASES]
     if not 0 < len(ids) <= MAX_SELECTED_CASES:
         error = visit.build_portal_error("selection-too-many" if ids else "selection-empty", MAX_SELECTED_CASES)
         return visit.render_page("offices/selection/refused.html", 422, problem=error, back=back)
