@@ -30,6 +30,7 @@ from shared.procedure.obligation_calculation import (
     list_applying_obligations,
 )
 from shared.procedure.obligations import GrantFacts, Obligation
+from shared.procedure.stated_amounts import find_amount_in_tenge
 from shared.rules.evaluation import CalculationFailed, Outcome, Result, Unknown
 from shared.rules.functions import MAX_YEAR, MIN_YEAR
 from shared.rules.numbers import format_number
@@ -53,6 +54,10 @@ class CaseFile(BaseModel):
     paid: Day | None = None
     what: str | None = None
     answers: dict[str, JsonValue] = Field(default_factory=dict)
+
+
+class ImpossibleAmount(Exception):
+    """The case's `amount` is no sum that could have been granted."""
 
 
 class CalculatedObligation(NamedTuple):
@@ -100,6 +105,11 @@ def _calculate_from_file(edition: RegulationEdition, path: Path, language: Langu
         )
     try:
         return _calculate_case(edition, case, checked.answers)
+    except ImpossibleAmount:
+        message = translate_message("write a sum in tenge above zero that does not exceed `asks`")
+        raise InvalidRegulation(
+            [RegulationFileFault(path, None, "amount", message_in_language(language, message))]
+        ) from None
     except (CalculationFailed, ReferenceAmountNotSet) as error:
         text = render_problem_text(error.code(), language, error.params)
         fix = text.fix
@@ -116,10 +126,10 @@ def _calculate_case(edition: RegulationEdition, case: CaseFile, answers: dict[st
     calculator = Calculator(edition, answers, case.received, case.decided)
     calculation = calculate_grant(calculator, case.what)
     trace = calculator.evaluator.trace
-    if calculation.outcome != "grant":
+    if calculation.outcome != "grant" or not edition.procedure.obligations:
         return CalculatedCase(calculation, [], trace)
     signed = case.signed or calculator.decided
-    granted = Fraction(calculation.total) if edition.procedure.gives else _read_requested_sum(case)
+    granted = Fraction(calculation.total) if edition.procedure.gives else _read_requested_sum(case, calculator)
     grant = GrantFacts(granted, signed, case.paid or signed)
     later = Calculator(edition, answers, case.received, case.decided, grant=grant)
     obligations = [
@@ -131,11 +141,18 @@ def _calculate_case(edition: RegulationEdition, case: CaseFile, answers: dict[st
     return CalculatedCase(calculation, obligations, trace + added)
 
 
-def _read_requested_sum(case: CaseFile) -> Fraction | None:
+def _read_requested_sum(case: CaseFile, calculator: Calculator) -> Fraction | None:
+    """It defaults to the most that may be asked for. Raises ImpossibleAmount."""
+    ceiling = find_amount_in_tenge(calculator, calculator.procedure.asks)
+    if "amount" not in case.answers:
+        return Fraction(ceiling) if ceiling else None
     try:
-        return Fraction(parse_tenge(str(case.answers.get("amount", ""))))
+        amount = Fraction(parse_tenge(str(case.answers["amount"])))
     except ValueError:
-        return None
+        raise ImpossibleAmount from None
+    if amount <= 0 or (ceiling is not None and amount > Fraction(ceiling)):
+        raise ImpossibleAmount
+    return amount
 
 
 def _describe_fault(procedure: Procedure, fault: AnswerFault, language: Language) -> str:
@@ -157,6 +174,8 @@ def _check_case_file(procedure: Procedure, path: Path, case: CaseFile, language:
         key for key in ("signed", "paid") if (getattr(case, key) or date.max) < (case.decided or case.received)
     ]:
         key, message = early[0], translate_message("this day cannot come before the decision")
+    elif case.paid and case.signed and case.paid < case.signed:
+        key, message = "paid", translate_message("the payment cannot come before the signing")
     else:
         return
     raise InvalidRegulation([RegulationFileFault(path, None, key, message_in_language(language, message))])

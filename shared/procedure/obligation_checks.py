@@ -19,6 +19,9 @@ def check_obligations(procedure: Procedure) -> Iterator[RegulationFault]:
         if obligation.code in procedure.steps:
             message = "{name} is already the code of a step; give the obligation its own"
             yield RegulationFault(("obligations", i, "code"), translate_message(message, name=obligation.code))
+        if obligation.repay and not obligation.breach:
+            message = "repay is calculated only when breach holds, so state that condition too"
+            yield RegulationFault(("obligations", i, "repay"), translate_message(message))
         if obligation.stop and obligation.stop not in stops:
             message = "{name} is not a ground in gives.stops without for_good; available: {known}"
             fault = translate_message(message, name=obligation.stop, known=stops)

@@ -167,6 +167,9 @@ nobody computes the income; add a step of kind compute-income: {kk: "табыс�
 "{name} is not a ground in gives.stops without for_good; available: {known}": {kk: "{name} – gives.stops ішіндегі for_good белгісі жоқ негіз емес; бары: {known}", ru: "{name} – не основание из gives.stops без for_good; есть: {known}"}
 "{name} is known only after the grant, so only an obligation can read it": {kk: "{name} тағайындаудан кейін ғана белгілі болады, сондықтан оны тек міндеттеме оқи алады", ru: "{name} известно лишь после назначения, поэтому доступно только обязательству"}
 "the date of an obligation cannot depend on the figure {name}": {kk: "міндеттеменің күні {name} көрсеткішіне тәуелді бола алмайды", ru: "дата обязательства не может зависеть от показателя {name}"}
+"write a sum in tenge above zero that does not exceed `asks`": {kk: "нөлден үлкен және `asks` шегінен аспайтын соманы теңгемен жазыңыз", ru: "впишите сумму в тенге больше нуля и не выше `asks`"}
+"the payment cannot come before the signing": {kk: "төлем қол қоюдан ерте бола алмайды", ru: "выплата не может быть раньше подписания"}
+"repay is calculated only when breach holds, so state that condition too": {kk: "repay тек breach орындалғанда есептеледі, сондықтан бұл шартты да жазыңыз", ru: "repay считается, только когда выполнено breach, поэтому задайте и это условие"}
 "this day cannot come before the decision": {kk: "бұл күн шешімнен ерте бола алмайды", ru: "этот день не может быть раньше решения"}
 "there are no rows {rows}; available: {known}": {kk: "{rows} атты жолдар жоқ; бары: {known}", ru: "строк {rows} нет; есть: {known}"}
 "{column} is not a column of the type text or iin; available: {known}": {kk: "{column} – text не iin түріндегі баған емес; бары: {known}", ru: "{column} – не столбец типа text или iin; есть: {known}"}

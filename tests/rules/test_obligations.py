@@ -1,10 +1,13 @@
 """An obligation's days, and what a breach asks back."""
 
+import json
+from contextlib import nullcontext
 from datetime import date
 from fractions import Fraction
 
 import pytest
 
+from reglament.law.calculate import calculate_and_print
 from shared.procedure.calculator import Calculator
 from shared.procedure.format import Procedure
 from shared.procedure.obligation_calculation import calculate_last_day, check_breach, list_review_days
@@ -57,3 +60,15 @@ def test_decision_cannot_read_what_follows_it():
 def test_obligation_needs_its_own_code_and_a_known_stop(key, value):
     procedure = Procedure.model_validate(build_procedure_data(obligations=[KEEP | {key: value}]))
     assert [fault.loc for fault in check_obligations(procedure)] == [("obligations", 0, key)]
+
+
+@pytest.mark.parametrize(
+    ("amount", "repay"), [(None, "300000.00"), ("900 000", "200000.00"), ("1000001", None), ("1 млн", None)]
+)
+def test_command_calculates_the_repayment_only_from_a_possible_grant(tmp_path, capsys, amount, repay):
+    budget = [{"item": "Жабдық", "from_grant": 1_000_000, "own_funds": 500_000}]
+    answers = {"project_months": 6, "budget": budget, "spent": 700_000} | ({"amount": amount} if amount else {})
+    (path := tmp_path / "case.json").write_text(json.dumps({"received": "2026-04-06", "answers": answers}))
+    with nullcontext() if repay else pytest.raises(SystemExit):
+        calculate_and_print("example-grants-2026/innovation", path, "en", as_json=True)
+    assert (f'"{repay}"' if repay else "does not exceed") in "".join(capsys.readouterr())

@@ -23,7 +23,9 @@ def list_hand_over_commands(case: Case, now: datetime, language: Language) -> It
     for notice in notices:
         path = {"application": case.application, "notice": notice.id}
         if notice.id in early and early[notice.id].kept is None:
-            yield CandidateCommand("keep-early-decision", keep_early_decision, path, item=str(notice.id))
+            yield CandidateCommand(
+                "keep-early-decision", keep_early_decision, path, item=str(notice.id), version=len(case.events)
+            )
         delivery, record = notice.delivery, find_hand_over(case, notice.id)
         is_wanted = notice.id in (relied_on if delivery else early) or does_notice_matter(case, notice)
         if not is_wanted or (delivery and delivery.way in ("cabinet", "reply")):

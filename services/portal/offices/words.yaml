@@ -146,6 +146,13 @@ selection-record: {kk: "Белгіленгендерді жазу", ru: "Зап�
 selection-confirm: {kk: "Белгіленгендерді растау", ru: "Подтвердить отмеченные", en: "Confirm the ticked ones"}
 selection-recorded: {kk: "Барлық жол орындалды: {0}", ru: "Выполнены все строки: {0}", en: "All rows are done: {0}"}
 selection-passed-on: {kk: "Екінші қызметкердің растауын күтетін жазбалар: {0}", ru: "Записи ждут подтверждения второго сотрудника: {0}", en: "Entries that now wait for a second official: {0}"}
+selection-blank: {kk: "Белгіленген жолдар толтырылмаған", ru: "Отмеченные строки не заполнены", en: "The ticked rows are empty"}
+selection-blank-how: {kk: "Кемінде біреуін толтырыңыз. Бос жолдар өткізіліп жіберіледі.", ru: "Заполните хотя бы одну. Пустые строки будут пропущены.", en: "Fill in at least one. Empty rows are skipped."}
+selection-shared-input: {kk: "Басқа жолда да осы шот немесе файл тұр", ru: "В другой строке тот же счёт или файл", en: "Another row has the same account or file"}
+selection-shared-input-how:
+  kk: Әр алушының өз шоты және өз шартының сканы болуы керек. Қате болмаса, істің бетінде енгізіңіз.
+  ru: У каждого получателя свой счёт и скан своего договора. Если это не ошибка, внесите на странице дела.
+  en: Each recipient has their own account and the scan of their own contract. If it is no mistake, use the case's page.
 selection-details: {kk: "Мәліметтер", ru: "Сведения", en: "Details"}
 selection-contract: {kk: "Шартты оқу", ru: "Прочитать договор", en: "Read the contract"}
 selection-contracts: {kk: "Барлық шарт бір PDF файлда ({0})", ru: "Все договоры одним PDF ({0})", en: "All contracts as one PDF ({0})"}
@@ -155,7 +162,7 @@ selection-other-step: {kk: "Іс қазір бұл әрекетті сізден
 selection-changed: {kk: "Кестені ашқаныңыздан бері іс өзгерді", ru: "Дело изменилось после того, как вы открыли таблицу", en: "The case has changed since you opened the table"}
 selection-changed-how: {kk: "Оған қол қойылған жоқ. Қайта қарап шығыңыз.", ru: "По нему ничего не подписано. Посмотрите его ещё раз.", en: "Nothing was signed for it. Look at it again."}
 selection-some-done: {kk: "Орындалды: {0}, барлығы: {1}", ru: "Выполнено: {0} из {1}", en: "{0} of {1} done"}
-selection-unticked: {kk: "Белгіленбеген, әлі күтіп тұр", ru: "Не были отмечены и ещё ждут", en: "Not ticked, and still waiting"}
+selection-unticked: {kk: "Белгіленбеген немесе толтырылмаған, әлі күтіп тұр", ru: "Не были отмечены или заполнены и ещё ждут", en: "Not ticked or left empty, and still waiting"}
 selection-reopen: {kk: "Қалғандарын кестемен ашу", ru: "Открыть таблицу с оставшимися", en: "Open the rest as a table"}
 selection-as-table: {kk: "Бір кестемен ашу ({0})", ru: "Открыть одной таблицей ({0})", en: "Open as one table ({0})"}
 selection-print: {kk: "Хабарламаларды басып шығару ({0})", ru: "Распечатать уведомления ({0})", en: "Print the notices ({0})"}

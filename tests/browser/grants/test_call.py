@@ -9,6 +9,7 @@ from openpyxl import load_workbook
 
 from reglament.demo.environment import make_fictional_iban
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
+from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.grants.department import Department, run_department
 from tests.browser.plain_page import PlainPage, read_text
 from tests.documents.pdf_text import extract_pdf_text
@@ -181,7 +182,7 @@ async def sign_contracts(department: Department, winners: list[Project]) -> None
     await clerk.follow("a[href*=/selection?all=]")
     contracts = extract_pdf_text(await clerk.download(text="All contracts"))
     assert all(one.iban in contracts for one in winners)
-    await clerk.submit({f"{one.id}.scan": SCAN for one in winners})
+    await clerk.submit({f"{one.id}.scan": ("signed.pdf", make_sample_scan_pdf(one.iin)) for one in winners})
 
 
 async def read_workbook(page: PlainPage, link: str) -> list[dict]:

@@ -2,11 +2,13 @@
 
 import re
 from html import unescape
+from io import BytesIO
 from typing import Any
 from unittest.mock import AsyncMock, Mock
 from uuid import uuid4
 
 import pytest
+from starlette.datastructures import UploadFile
 
 from services.portal.home import _list_cases_selectable_for_bulk_action
 from services.portal.offices.selection.actions import (
@@ -153,7 +155,10 @@ def test_grant_with_a_warning_is_not_ticked() -> None:
 async def test_row_sends_its_sum_and_confirms_a_difference_only_when_ticked(
     typed: dict[str, list[str]], is_confirmed: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    case, visit = build_grant("difference_confirmed", voted_total="18520.00"), Mock(api=AsyncMock())
+    case, visit = (
+        build_grant("difference_confirmed", voted_total="18520.00"),
+        Mock(api=AsyncMock(send_command=AsyncMock(return_value={}))),
+    )
     monkeypatch.setattr(
         "services.portal.offices.selection.sending.fetch_selected_cases", AsyncMock(return_value=[case])
     )
@@ -166,7 +171,7 @@ async def test_row_sends_its_sum_and_confirms_a_difference_only_when_ticked(
 
 
 async def test_row_without_its_eds_is_not_signed_with_the_account(monkeypatch: pytest.MonkeyPatch) -> None:
-    case, visit = build_grant(), Mock(api=AsyncMock())
+    case, visit = build_grant(), Mock(api=AsyncMock(send_command=AsyncMock(return_value={})))
     case.offers["grant-service"]["form"]["properties"]["signature"] = {"format": "signature"}
     monkeypatch.setattr(
         "services.portal.offices.selection.sending.fetch_selected_cases", AsyncMock(return_value=[case])
@@ -194,3 +199,25 @@ async def test_reopened_table_keeps_only_the_texts_that_the_head_typed(
     form = {"command": page.find("[name=command]").attrib["value"], "reopen": "1", f"{CASE_ID}.reasons": typed}
     page.show(await page.http.post("/selection/decide", data=form))
     assert page.find(f"[name={CASE_ID}.reasons]").get("value") == restored
+
+
+@pytest.mark.parametrize("is_scan", [False, True])
+async def test_contract_table_skips_empty_rows_and_refuses_a_repeated_input(
+    is_scan: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("services.portal.offices.selection.sending.fetch_selected_cases", AsyncMock(return_value=[]))
+    row = {"command": "complete-contract", "form": {"properties": {"note": {}}}, "fixed": {}}
+    rows = [row | {"id": name, "href": name} for name in "abcd"]
+    table = {"name": row["command"], "is_table": True, "cases": rows, "form": {}, "zone": None, "method": "PUT"}
+    accounts = {
+        f"{name}.requisites.applicant.account": [text]
+        for name, text in zip("abcd", ["KZ1", "kz 1", "KZ2", " "], strict=True)
+    }
+    scans = {
+        f"{name}.scan": [UploadFile(BytesIO(content))] for name, content in zip("abc", [b"1", b"1", b"2"], strict=True)
+    }
+    visit = Mock(api=AsyncMock(), build_portal_error=lambda code: {"code": code})
+    visit.api.send_command.return_value = {}
+    run = BulkRun(visit, table, {"case": list("abcd")} | ({} if is_scan else accounts), scans if is_scan else {})
+    assert set(await run.send_commands()) == {"a", "b"}
+    assert [call.args[1] for call in visit.api.send_command.call_args_list] == ["c"]

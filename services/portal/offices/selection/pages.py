@@ -201,7 +201,8 @@ async def _submit(visit: PortalRequestContext, submitted: dict[str, list[str]], 
             return await show_selection_again(visit, submitted)
         run = BulkRun(visit, visit.signer.verify(visit.account_id, submitted.get("command", [""])[0]), submitted, files)
         if not run.cases:
-            return await show_selection_again(visit, submitted, visit.build_portal_error("selection-empty"))
+            problem = visit.build_portal_error("selection-blank" if "case" in submitted else "selection-empty")
+            return await show_selection_again(visit, submitted, problem)
         if "text" in visit.request.query_params:
             return await eds.signing_request_for_command(visit, *await run.fetch_texts_to_sign())
         return await _render_result(run, await run.send_commands())

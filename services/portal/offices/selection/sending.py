@@ -3,12 +3,14 @@
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from services.portal.api_client import ApiError
 from services.portal.attachments import encode_command_body
 from services.portal.form_types import SubmittedForm
 from services.portal.forms import FormField, build_form_fields, build_request_body, fetch_no_options
 from services.portal.offices.selection.actions import ActionCase, BulkAction
+from services.portal.offices.selection.contract_tables import find_rows_with_shared_input, is_row_blank
 from services.portal.offices.selection.fetching import fetch_selected_cases
 from services.portal.offices.selection.signing_table import has_row_changed
 from services.portal.visit import PortalRequestContext
@@ -32,11 +34,13 @@ class BulkRun:
     files: SubmittedForm = field(default_factory=dict)
     after: str = ""
 
-    @property
+    @cached_property
     def cases(self) -> list[ActionCase]:
         """The cases to act on: in a table, the ticked ones."""
-        ticked = self.submitted.get("case", ())
-        return [case for case in self.action["cases"] if case["id"] in ticked or not self.action.get("is_table")]
+        if not self.action.get("is_table"):
+            return self.action["cases"]
+        ticked = (row for row in self.action["cases"] if row["id"] in self.submitted.get("case", ()))
+        return [row for row in ticked if not is_row_blank(row, {**self.submitted, **self.files})]
 
     async def fetch_texts_to_sign(self) -> tuple[dict[str, str], str | None]:
         """Return the texts by case id, and the organisation's BIN. A case that cannot be signed fails later, by name."""
@@ -54,6 +58,8 @@ class BulkRun:
     async def send_commands(self) -> dict[str, ApiError]:
         """Send the commands one after another, and return the errors by case id."""
         errors, signatures, outage = await self._find_changed_rows(), self._read_signatures(), None
+        for row in find_rows_with_shared_input((case["id"] for case in self.cases), self.submitted, self.files):
+            errors[row] = ApiError(409, self.visit.build_portal_error("selection-shared-input"))
         for case in (case for case in self.cases if case["id"] not in errors):
             try:
                 if outage:
