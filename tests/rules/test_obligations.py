@@ -6,6 +6,7 @@ from datetime import date
 from fractions import Fraction
 
 import pytest
+import typer
 
 from reglament.law.calculate import calculate_and_print
 from shared.procedure.calculator import Calculator
@@ -69,6 +70,6 @@ def test_command_calculates_the_repayment_only_from_a_possible_grant(tmp_path, c
     budget = [{"item": "Жабдық", "from_grant": 1_000_000, "own_funds": 500_000}]
     answers = {"project_months": 6, "budget": budget, "spent": 700_000} | ({"amount": amount} if amount else {})
     (path := tmp_path / "case.json").write_text(json.dumps({"received": "2026-04-06", "answers": answers}))
-    with nullcontext() if repay else pytest.raises(SystemExit):
+    with nullcontext() if repay else pytest.raises(typer.Exit):
         calculate_and_print("example-grants-2026/innovation", path, "en", as_json=True)
     assert (f'"{repay}"' if repay else "does not exceed") in "".join(capsys.readouterr())
