@@ -249,7 +249,8 @@ class PortalRequestContext:
         request = self.request
         start = "/work" if self.start_page == "my-work" else f"/{self.start_page}"
         places = {"work": self.work_path}
-        own = (code for code in self.provider_codes if "/" not in code and self.holds_role("head", code))
+        districts = (code for code in self.provider_codes if "/" not in code)
+        own = (code for code in districts if request.url.path == "/grants" or self.holds_role("head", code))
         if provider := request.path_params.get("provider") or next(own, None):
             places["provider"] = provider
         audiences = list_audiences((grant["role"], grant.get("provider")) for grant in self.token_claims.grants)

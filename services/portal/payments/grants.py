@@ -43,9 +43,12 @@ async def grants_page(visit: PortalRequestContext) -> Response:
 def _list_batches(visit: PortalRequestContext, provider: str, rows: Sequence[CallGrant]) -> dict[str, list[str]]:
     """Return the cases for each bulk action that the user's roles may have. Its table checks each case."""
     unconfirmed = [row for row in rows if row["is_awaiting_confirmation"]]
+    at_counter = [row for row in rows if row["is_on_paper"] and "applicant" in row["unsigned_by"]]
+    without_account = [row for row in at_counter if not row["has_payment_details"] and row not in unconfirmed]
     candidates = (
+        ("complete-contract", ("chancellery",), without_account),
         ("sign-contract", ("head",), [row for row in rows if "provider" in row["unsigned_by"]]),
-        ("record-signature", ("chancellery",), [row for row in rows if "applicant" in row["unsigned_by"]]),
+        ("record-signature", ("chancellery",), at_counter),
         (
             "record-contract-payment",
             ("executor",),

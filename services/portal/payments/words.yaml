@@ -210,6 +210,7 @@ grants-workbook: {kk: "Барлық өтініш (XLSX)", ru: "Все заявл
 grants-none: {kk: "Бұл сатыда грант жоқ.", ru: "На этом этапе грантов нет.", en: "No grant is at this stage."}
 grants-no-calls: {kk: "Гранттар конкурсы әлі жарияланған жоқ.", ru: "Конкурсы на гранты ещё не объявлялись.", en: "No call for grants has been announced."}
 grants-other-calls: {kk: "Басқа конкурстар", ru: "Другие конкурсы", en: "Other calls"}
+grants-complete-contract: {kk: "Деректемелерді енгізу", ru: "Внести реквизиты", en: "Enter the requisites"}
 grants-sign-contract: {kk: "Шарттарға қол қою", ru: "Подписать договоры", en: "Sign the contracts"}
 grants-record-signature: {kk: "Қағаздағы қолдарды жазу", ru: "Записать подписи на бумаге", en: "Record signatures on paper"}
 grants-record-contract-payment: {kk: "Төлемдерді жазу", ru: "Записать выплаты", en: "Record the payments"}
@@ -293,9 +294,9 @@ budget-earmarked: {kk: "Дауыс берілген, хаттаманы күту
 budget-change: {kk: "Соманы өзгерту", ru: "Изменить сумму", en: "Change the amount"}
 budget-unset-required: {kk: "Бюджет енгізілмеген. Онсыз көмек тағайындалмайды.", ru: "Бюджет не внесён. Без него помощь назначить нельзя.", en: "No budget is set. Without one, no assistance can be granted."}
 budget-unset-optional:
-  kk: Бюджет енгізілмеген. Ол енгізілгенше комиссия бөлетін сомалардың жиыны шектелмейді. Оған дейін бекітілген хаттамалардағы гранттар бюджеттен шегерілмейді, сондықтан жыл ақшасының қалғанын енгізіңіз.
-  ru: Бюджет не внесён. Пока его нет, общая сумма грантов ничем не ограничена. Гранты по уже утверждённым протоколам из бюджета не вычитаются, поэтому внесите остаток средств года.
-  en: No budget is set. Until it is, nothing limits the total that the commission grants. Grants whose protocol is already final are not deducted from it, so enter what is left of the year's money.
+  kk: Бюджет енгізілмеген. Ол енгізілгенше комиссия бөлетін сомалардың жиынын тек конкурстың өз ақшасы (белгіленсе) шектейді. Оған дейін бекітілген хаттамалардағы гранттар бюджеттен шегерілмейді, сондықтан жыл ақшасының қалғанын енгізіңіз.
+  ru: Бюджет не внесён. Пока его нет, общую сумму грантов ограничивают только деньги самого конкурса, если они заданы. Гранты по уже утверждённым протоколам из бюджета не вычитаются, поэтому внесите остаток средств года.
+  en: No budget is set. Until it is, only a call's own money, if it has any, limits the total that the commission grants. Grants whose protocol is already final are not deducted from it, so enter what is left of the year's money.
 budget-missing: {kk: "{0} жылға бюджет енгізілмеген", ru: "Не внесён бюджет на {0} год", en: "No budget is set for {0}"}
 budget-missing-how: {kk: "Оны мекеме басшысы өзінің «Шолу» бетінен енгізеді.", ru: "Его вносит руководитель учреждения со страницы «Обзор».", en: "The office's head enters it from the Overview page."}
 budgets-missing: {kk: "Бюджеті жоқ гранттар", ru: "Гранты без бюджета", en: "Grants without a budget"}

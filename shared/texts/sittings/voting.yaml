@@ -72,7 +72,7 @@ commands:
     fields:
       reason:
         title: {kk: "Сома неге азайтылды", ru: "Почему сумма уменьшена", en: "Why the sum is lower"}
-        hint: {kk: "Мұны өтініш беруші шешімнен оқиды.", ru: "Заявитель прочтёт это в решении.", en: "The applicant reads this in the decision."}
+        hint: {kk: "Мұны өтініш беруші хаттаманың қосымшасынан оқиды.", ru: "Заявитель прочтёт это в приложении к протоколу.", en: "The applicant reads this in the protocol's annex."}
       requested: {title: {kk: "Сұралғаны", ru: "Запрошено", en: "Requested"}, format: money}
       available: {title: {kk: "Жылдық бюджетте бос қалғаны", ru: "Свободно в бюджете года", en: "Free in the year's budget"}, format: money}
 

@@ -12,7 +12,7 @@ from shared.case.answers import collect_answers_by_step
 from shared.case.award import is_money_grant_in_force, is_sitting_protocol_final
 from shared.case.case import Case
 from shared.case.competition import find_call_for_applications
-from shared.case.money.payment_details import pays_by_contract
+from shared.case.money.payment_details import get_payment_details, pays_by_contract
 from shared.case.money.payment_orders import (
     find_contract_task,
     find_latest_news_of_contract_money,
@@ -77,6 +77,8 @@ def _collect_facts(case: Case) -> CallApplicationFacts:
         points=vote.points if vote else None,
         granted=get_contract_sum(case) if stage == "to-sign" or _has_contract_in_force(case) else None,
         unsigned_by=signing.missing_parts if signing else (),
+        is_on_paper=case.registered.channel == "paper",
+        has_payment_details=get_payment_details(case) is not None,
         sign_by=case.calendar.to_local_date(sign_by) if sign_by else None,
         signed_on=case.calendar.to_local_date(ended.at) if ended and _has_contract_in_force(case) else None,
         money_task=find_contract_task(case),

@@ -22,6 +22,8 @@ class CallApplicationFacts(BaseModel):
     points: str | None
     granted: str | None = Field(description="The contract's sum")
     unsigned_by: tuple[str, ...] = Field(description="The parties who can sign now. It is empty before the notice")
+    is_on_paper: bool = Field(description="The application was filed at the counter, where the applicant also signs")
+    has_payment_details: bool
     sign_by: date | None
     signed_on: date | None
     money_task: ContractTask | None

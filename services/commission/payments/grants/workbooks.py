@@ -23,6 +23,7 @@ from shared.texts.texts import get_display_name_for_code, load_display_names
 
 APPLICATION_COLUMN_WIDTHS = {
     "recipient": 32,
+    "bin": 16,
     "number": 19,
     "call": 14,
     "project": 32,
@@ -64,6 +65,7 @@ def _build_application_cells(call: str, row: CallRow, language: Language) -> Cel
     verdict = "recommended" if grant.is_recommended else "not-recommended"
     return (
         grant.recipient,
+        get_personal_text_or_empty(case.registered.applicant.number),
         grant.number,
         call,
         grant.project or "",

@@ -37,4 +37,5 @@ delivery-sms-no-address: {kk: "бұл нөмірге SMS жіберілмейд�
 hand-over-gone: {kk: "Бұл хабарламаны енді тапсырудың қажеті жоқ", ru: "Это уведомление больше не нужно вручать", en: "This notice no longer needs handing over"}
 hand-over-due: {kk: "Бүгін тапсырылса, мерзімі: {0}", ru: "Если вручить сегодня, срок: {0}", en: "If delivered today, due {0}"}
 hand-over-rest: {kk: "Қалған жолдардың бәрі", ru: "Все остальные строки", en: "All other rows"}
+hand-over-left: {kk: "Төмендегі хабарламалар әлі тапсырылған жоқ.", ru: "Уведомления ниже ещё не вручены.", en: "The notices below still have to be handed over."}
 delivery-due: {kk: "Өтініш берушінің мерзімі: {0}", ru: "Срок заявителя: {0}", en: "The applicant's deadline: {0}"}
