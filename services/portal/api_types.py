@@ -1043,6 +1043,8 @@ class CallGrant(TypedDict):
     points: str | None
     granted: str | None
     unsigned_by: list[str]
+    is_on_paper: bool
+    has_payment_details: bool
     sign_by: str | None
     signed_on: str | None
     money_task: Literal["conflict", "withheld", "due", "owed"] | None
