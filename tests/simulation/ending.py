@@ -28,6 +28,7 @@ COMMANDS_BY_CONTRACT_TASK = {
 }
 CORRECTIONS = ("refuse-instead", "refuse-departing")
 """These end a hearing about correcting a grant, which blocks the notice."""
+COMMANDS_BEFORE_SITTING = ("admit", "send-materials", "conclude", "opine", "name-experts", "replace-expert")
 UNBLOCKING_COMMANDS = ("confirm-sent-back", "hand-over", "name-account")
 
 
@@ -85,7 +86,7 @@ class Ending:
             if await self._do(await self.progress.find_command(official, f"commission {case.name}", CORRECTIONS)):
                 return True
         for other in others:
-            if await self._do(await self.progress.find_next_step(other, ("admit", "send-materials"))):
+            if await self._do(await self.progress.find_next_step(other, COMMANDS_BEFORE_SITTING)):
                 return True
         return False
 

@@ -149,6 +149,9 @@ class Scheduler:
             if case.kind in RANKED_KINDS and (step := await self.progress.find_next_step(case, ("admit",))):
                 yield step
         last_commands = self.random.sample(FORWARD_COMMANDS, self.random.choice((0, 3, 6)))
+        for case in [case for case in self.world.cases.values() if case.kind == "innovation"]:
+            async for choice in self._take_forward(case, [*last_commands, "convene"]):  # A ranking awaits all rivals.
+                yield choice
         for case in list(self.world.cases.values()):
             async for choice in self._take_forward(case, last_commands):
                 yield choice
