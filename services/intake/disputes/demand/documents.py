@@ -1,27 +1,18 @@
 """The signed decision that makes a demand. It is stored as a PDF when the head makes it."""
 
-from datetime import datetime
-from decimal import Decimal
-from typing import Any
-
 from fastapi import Request
 
+from services.intake.disputes.revocation.demand_terms import describe_demand
 from shared.case.case import Case
 from shared.case.disputes.remedies import describe_how_to_complain_in_document
-from shared.case.money.demands import DEMAND_DOCUMENT_KIND, Demand, find_first_stopped_day, list_demands
+from shared.case.money.demands import DEMAND_DOCUMENT_KIND, Demand, list_demands
 from shared.case.people.officials import load_official_name
 from shared.contracts.demands import DemandIntended, RepaymentDemanded
-from shared.contracts.personal import Personal
-from shared.documents.decisions import build_signed_decision_values
 from shared.documents.hearing import add_objection_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
-from shared.documents.values import format_date_in_case_time_zone, to_bilingual_text
-from shared.identity.roles import Role
+from shared.documents.values import format_date_in_case_time_zone
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.display_names import get_participant_title
-from shared.texts.amounts import format_money
-from shared.texts.paragraphs import format_paragraph_reference
 from shared.web.documents import is_demo_installation
 from shared.web.documents_by_code import load_case_and_log_anonymous_access
 
@@ -49,23 +40,6 @@ async def find_demand_by_code(request: Request, work: UnitOfWork, ordinal: int |
 async def load_demand_document(request: Request, work: UnitOfWork, case: Case, demand: Demand) -> PdfDocument:
     head = await load_official_name(work, demand.event.author)
     return _build_document(case, demand.decision, head, is_demo_installation(request))
-
-
-def describe_demand(
-    case: Case, intent: DemandIntended, amount: str | None, reasons: Personal, head: str | None, at: datetime
-) -> dict[str, Any]:
-    """Return what the announcement and the decision both print."""
-    role = to_bilingual_text(get_participant_title(case.edition, Role.HEAD))
-    terms: dict[str, object] = {}
-    if amount and Decimal(amount):
-        terms["sum"] = format_money(amount)
-    if since := find_first_stopped_day(case, intent):
-        terms["stop_since"] = f"{since:%d.%m.%Y}"
-    if obligation := case.procedure.obligations_by_code.get(intent.obligation):
-        terms["obligation"] = to_bilingual_text(obligation.title)
-        if obligation.paragraph:
-            terms["paragraph"] = {one: format_paragraph_reference(obligation.paragraph, one) for one in ("kk", "ru")}
-    return build_signed_decision_values(case, reasons.text, head, role, at) | {"demand": terms}
 
 
 def _build_document(case: Case, decision: RepaymentDemanded, head: str | None, specimen: bool) -> PdfDocument:

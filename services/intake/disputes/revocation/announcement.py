@@ -5,7 +5,7 @@ from uuid import UUID
 
 from fastapi import Request
 
-from services.intake.disputes.demand.documents import describe_demand
+from services.intake.disputes.revocation.demand_terms import describe_demand
 from shared.case.case import Case
 from shared.case.disputes.reduction import find_hearing_on_grant
 from shared.case.disputes.revocation import GRANT_ANNOUNCEMENT_KIND
