@@ -68,7 +68,7 @@ PREFILLED_FIELDS = {
 }
 PREFILLED_FIELDS |= {"announcement", "wanted", "must_be_delivered", "with_expert", "of"}
 PREFILLED_FIELDS |= {"replaces", "version_seen", "files_seen", "must_differ", "confirms_receipt"}
-PREFILLED_FIELDS |= {"only_own_units", "estimated"}
+PREFILLED_FIELDS |= {"only_own_units", "estimated", "obligation", "demand", "voluntary"}
 """Fields that the user never fills in, because the available command supplies them."""
 FIELDS_WITH_OWN_PAGE = {"values", "also_values"}
 """Fields that a command's form leaves to a page that has its own texts."""

@@ -27,12 +27,6 @@ commands:
       sum:
         title: {kk: "Қайтарылатын сома, теңге", ru: "Сумма к возврату, тенге", en: "Sum to return, tenge"}
         format: money
-      stop_since:
-        title: {kk: "Көмек тоқтатылса, бұзушылық күні", ru: "День нарушения, если помощь прекращается", en: "The day of the breach, if the benefit is to stop"}
-        hint:
-          kk: "Төлемдер сол айдан бастап тоқтайды. Тоқтатылған айлар үшін төленгені де қайтарылады."
-          ru: "Выплаты прекратятся с этого месяца. Выплаченное за прекращённые месяцы тоже подлежит возврату."
-          en: "Payments stop from that month. What was paid for the stopped months is owed as well."
       reasons:
         title:
           kk: "Себептері және шарттың не қағидалардың тармағы (алушы оқиды)"
@@ -110,6 +104,12 @@ commands:
         title: {kk: "Банк құжатының нөмірі", ru: "Номер документа банка", en: "Number of the bank's document"}
 
 fields:
+  stop_since:
+    title: {kk: "Көмек тоқтатылса, бұзушылық күні", ru: "День нарушения, если помощь прекращается", en: "The day of the breach, if the benefit is to stop"}
+    hint:
+      kk: "Төлемдер сол айдан бастап тоқтайды. Тоқтатылған айлар үшін төленгені де қайтарылады."
+      ru: "Выплаты прекратятся с этого месяца. Выплаченное за прекращённые месяцы тоже подлежит возврату."
+      en: "Payments stop from that month. What was paid for the stopped months is owed as well."
   which_demand:
     title: {kk: "Талап", ru: "Требование", en: "Demand"}
   kept_sum:
