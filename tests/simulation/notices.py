@@ -73,6 +73,7 @@ class NoticeRecord:
     _hand_overs: dict[str, Delivery] = field(default_factory=dict)
     _papers: dict[str, date] = field(default_factory=dict)
     _replies: dict[str, date] = field(default_factory=dict)
+    _questions: set[str] = field(default_factory=set)
     _contestable: dict[str, Notice] = field(default_factory=dict)
     _is_policy_in_transit: bool = False
     _records_in_transit: set[str] = field(default_factory=set)
@@ -105,7 +106,7 @@ class NoticeRecord:
             return hand_over
         day_by_way = {
             "cabinet": cabinet_since,
-            "email": self.mail.accepted.get(notice.id),
+            "email": None if notice.id in self._questions else self.mail.accepted.get(notice.id),
             "paper": self._papers.get(notice.id),
             "reply": self._replies.get(notice.id),
         }
@@ -145,6 +146,8 @@ class NoticeRecord:
                 self.limits[case.name, "report"] = notice
             case {"type": "ObligationReviewed", "outcome": "breached"}:
                 self.limits.pop((case.name, "report"), None)
+            case {"type": "MessagePosted"}:  # Its e-mail lacks the text.
+                self._questions.add(notice.id)
             case {"type": "PackageCorrected"}:
                 del self.limits[case.name, "corrections"]
             case {"type": "ContractSigned", "step": {"part": "applicant"}}:
