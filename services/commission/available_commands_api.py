@@ -78,7 +78,8 @@ async def list_commands_to_form_deciding_bodies(
     request: Request, caller: OperatorOrAuditorCaller
 ) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
-    required_bodies = collect_required_deciding_bodies(await load_regulation_edition_contents(work.store, work.now))
+    editions = await load_regulation_edition_contents(work.store, work.now)
+    required_bodies = collect_required_deciding_bodies([one for one in editions if not one.is_unlisted_example])
     return await filter_available_commands(
         request, offer_create_deciding_body_commands(required_bodies, await load_all_deciding_bodies(work))
     )

@@ -177,6 +177,10 @@ class RegulationEdition(RegulationModel):
         return f"{self.act.code}/{self.procedure.code}"
 
     @property
+    def is_unlisted_example(self) -> bool:
+        return self.act.example and self.procedure.demonstration.unlisted
+
+    @property
     def provider_calendar(self) -> Calendar:
         """The working-day calendar in which the time limits of the service provider (government office) are counted."""
         return get_calendar(self.act.zone, self.act.calendar, self.act.working_time.get(self.procedure.provider.code))

@@ -154,6 +154,7 @@ LABEL_BY_FIELD = {
     "standard_annexes": "annexes of the Standard for the channel",
     "starts": "next actions",
     "starts_on": "first day",
+    "unlisted": "office that a demo sets up by itself",
     "steps": "step",
     "stop": "ground for stopping payments after a breach",
     "stops": "ground for stopping payments",

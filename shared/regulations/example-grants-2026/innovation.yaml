@@ -218,4 +218,4 @@ ends:
   - {after: [notify.refused], outcome: refused, assumed: true}
   - {after: [sign-contract], outcome: contract, assumed: true}
 withdrawal: {until: [check.refused, decide], assumed: true}
-demonstration: {starts_on: 2026-04-06}
+demonstration: {starts_on: 2026-04-06, unlisted: true}

@@ -30,7 +30,8 @@ async def list_provider_policies(work: UnitOfWork, language: Language, is_demo: 
     editions = [
         edition
         for edition in await load_regulation_edition_contents(work.store)
-        if not (is_demo and edition.act.template) or edition.procedure.provider.code in configured
+        if not (is_demo and (edition.act.template or edition.is_unlisted_example))
+        or edition.procedure.provider.code in configured
     ]
     titles = {edition.procedure.provider.code: get_display_names(edition).provider for edition in editions}
     latest_editions = {edition.code: edition for edition in list_unexpired_editions(editions, work.now)}.values()
