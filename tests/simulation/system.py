@@ -24,6 +24,7 @@ from services.notification.queues.remind import send_due_reminders
 from services.notification.queues.sweep import escalate_overdue_actions
 from shared.contracts.topics import SERVICES
 from shared.documents.compiler_processes import compile_in_subprocess
+from shared.documents.pdf_merge import append_pdf_pages
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.documents.typst_compiler import CompileError, CompileJob
 from shared.kernel.commands.cache import clear_cache
@@ -143,6 +144,10 @@ class SimulatedSystem(EmbeddedSystem):
             return compile_in_subprocess(job)
         return make_sample_scan_pdf(job.inputs_json)
 
+    def append_signature_page(self, document: bytes, sheet: bytes) -> bytes:
+        """A PDF that was not typeset has no structure tree to merge."""
+        return append_pdf_pages(document, sheet) if self.typesets_documents else document
+
     async def sweep_deadlines(self) -> None:
         await self.network.advance_watermarks("notification")
         await escalate_overdue_actions(self.nodes["notification"])
@@ -210,6 +215,7 @@ async def run_simulated_system(folder: Path) -> AsyncIterator[SimulatedSystem]:
             "shared.kernel.subscriptions.subscription.wait_for_wakeup": wait_for_turn,
             "shared.web.available_commands.dry_run_candidate_commands": system.dry_run_wanted_commands,
             "shared.documents.rendering.compile_in_subprocess": system.compile_document,
+            "shared.documents.issuing.append_pdf_pages": system.append_signature_page,
             "shared.kernel.subscriptions.pacing.MAX_PAUSE_SECONDS": 0,
             "shared.kernel.runtime.failpoints.trigger_test_failpoint": system.crash_if_chosen,
             "services.intake.agencies.feed.subscription.PAUSE_BETWEEN_BATCHES_SECONDS": 0,
