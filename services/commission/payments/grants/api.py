@@ -85,7 +85,7 @@ async def download_call_workbook(
 async def download_orders_to_pay(
     key: CallKey, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> Response:
-    """Withheld orders are left out, and so are contracts with an entry that waits for a second official."""
+    """An order is left out if it is withheld, a treasury has fetched it, or an entry waits for a second official."""
     work, call = await _open_call(request, caller, key, CasePart.BANK_ACCOUNTS)
     orders = await queries.list_orders_to_pay(work, call)
     await log_data_access(request, caller, {money.case.application for money, _ in orders})

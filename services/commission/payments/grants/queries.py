@@ -20,6 +20,11 @@ from shared.procedure.display_names import get_participant_title
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
+LAST_READINGS_SQL = """select (person ->> 'application')::uuid, max((data::jsonb ->> 'happened_at')::timestamptz)
+  from events, jsonb_array_elements(data::jsonb -> 'people') person
+  where type = 'PaymentOrderRead' and (person ->> 'application')::uuid = any($1::uuid[]) group by 1"""
+"""Selects when a treasury's program last fetched an order of each of these applications."""
+
 
 class CallRow(NamedTuple):
     grant: CallGrant
@@ -71,16 +76,19 @@ async def fetch_call_rows(
 async def list_orders_to_pay(work: UnitOfWork, call: LatestCallDefinition) -> list[tuple[ContractMoney, ContractOrder]]:
     """Return the orders without an outcome, as they are now.
 
-    A contract with an unconfirmed entry is left out, because that may be its payment or a new account.
+    A contract with an unconfirmed entry is left out, because that may be its payment or a new account. So is an order
+    that a treasury has fetched, because it pays that order itself.
     """
     rows = await work.store.pool.fetch(PAGE_SQL, *call.key, ["to-pay"], "", None)
     unconfirmed = await _find_cases_with_unconfirmed_entry(work, call)
     applications = [one for row in rows if (one := UUID(row["subject"])) not in unconfirmed]
+    fetched_at = {row[0]: row[1] for row in await work.store.pool.fetch(LAST_READINGS_SQL, applications)}
     return [
         (money, state.order)
         for money in await load_money_of_listed_contracts(work, applications)
         for state in money.balance.orders.values()
         if state.outcome is None and not money.is_withheld(state)
+        if (fetched := fetched_at.get(money.case.application)) is None or fetched < state.order.at
     ]
 
 
