@@ -14,6 +14,7 @@ from shared.contracts.intake import (
     PapersBrought,
     RepresentativeNamed,
 )
+from shared.contracts.obligations import ObligationReported
 
 EVENT_TYPES_WITH_DOCUMENTS = (PackageCorrected, PapersBrought, RepresentativeNamed, DocumentReplaced)
 """The event types that add or replace documents after the registration."""
@@ -84,7 +85,7 @@ def list_digests_of_removed_files(case: Case) -> set[str]:
             removed.difference_update(*(d.digests for d in event.body.documents))
         elif isinstance(event.body, MaterialsSent):
             removed.difference_update(event.body.digests)
-        elif isinstance(event.body, MessagePosted):
+        elif isinstance(event.body, MessagePosted | ObligationReported):
             removed.difference_update(event.body.scans)
     return removed
 

@@ -7,6 +7,7 @@ from shared.case.conversation import list_case_messages
 from shared.case.corrections import iter_document_versions
 from shared.case.deadlines.timeline import list_filed_application_documents
 from shared.contracts.intake import MaterialsSent
+from shared.contracts.obligations import ObligationReported
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
@@ -38,6 +39,15 @@ def name_message_files(case: Case, language: Language) -> dict[str, str]:
     groups = [
         (f"{event.at.astimezone(case.calendar.zone):%d.%m.%Y %H:%M}", message.scans, "message")
         for event, message in list_case_messages(case)
+    ]
+    return _name_files(groups, language)
+
+
+def name_report_files(case: Case, language: Language) -> dict[str, str]:
+    groups = [
+        (f"{event.at.astimezone(case.calendar.zone):%d.%m.%Y %H:%M}", event.body.scans, "report")
+        for event in case.events.values()
+        if isinstance(event.body, ObligationReported)
     ]
     return _name_files(groups, language)
 

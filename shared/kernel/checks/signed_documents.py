@@ -27,13 +27,18 @@ SELECT_CONTRACT_SCANS_SQL = f"""select signed.stream, scan #>> '{{}}', issued.ow
 SELECT_CONVERSATION_SCANS_SQL = """select sent.stream, file #>> '{}',
     (first.data::jsonb #>> '{registration,applicant,person}')::uuid
   from events sent join events first
-      on first.stream = replace(sent.stream, 'conversation:', 'application:') and first.type = 'application.registered',
+      on first.stream = 'application:' || split_part(sent.stream, ':', 2) and first.type = 'application.registered',
     unnest(array['$.scans[*]', '$.documents[*].digest', '$.documents[*].more_digests[*]']::jsonpath[]) path,
     jsonb_path_query(sent.data::jsonb, path) file
-  where sent.type in ('conversation.message-added', 'conversation.documents-received')
+  where sent.type in ('conversation.message-added', 'conversation.documents-received', 'ObligationReported')
     and not exists(select from events removed
       where removed.stream = first.stream and removed.position > sent.position
         and removed.type = 'application.scan-removed' and removed.data::jsonb ->> 'digest' = file #>> '{}')"""
+"""Selects the files of messages and of a recipient's reports. Only intake has the application's stream, and the files."""
+SELECT_STANDARD_TERMS_SQL = """select stream, data::jsonb ->> 'digest', (data::jsonb ->> 'owner')::uuid
+  from events uploaded where type = 'standard-terms.uploaded'
+    and not exists(select from events later where later.stream = uploaded.stream and later.version > uploaded.version)"""
+"""Selects the terms that new contracts need. An existing contract has its own copy."""
 SELECT_OBJECTION_SCANS_SQL = """select filed.stream, file #>> '{}', split_part(filed.stream, ':', 2)::uuid
   from events filed, jsonb_path_query(filed.data::jsonb, '$.objection.scans[*]') file
   where filed.type = 'evaluation.objected' and not exists(select from events removed
@@ -42,7 +47,8 @@ SELECT_OBJECTION_SCANS_SQL = """select filed.stream, file #>> '{}', split_part(f
 """Selects the files of objections to an evaluation. Their owner is the evaluation, which is never erased."""
 SELECT_MISSING_FILES_SQL = f"""select distinct place, owner
   from ({SELECT_ISSUED_DOCUMENT_FILES_SQL} union all {SELECT_APPLICATION_SCANS_SQL} union all {SELECT_CONTRACT_SCANS_SQL}
-    union all {SELECT_CONVERSATION_SCANS_SQL} union all {SELECT_OBJECTION_SCANS_SQL}) files
+    union all {SELECT_CONVERSATION_SCANS_SQL} union all {SELECT_OBJECTION_SCANS_SQL}
+    union all {SELECT_STANDARD_TERMS_SQL}) files
   where file is not null and not exists(select from documents where person = owner and digest = file)
   and place > $1 order by place limit $2"""
 

@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.cases.application.message_files import list_readable_message_files
+from services.intake.cases.application.message_files import list_readable_correspondence_files
 from services.intake.cases.application.queries_api import collect_case_scan_digests
 from shared.case.case import Case
 from shared.case.corrections import list_digests_of_removed_files
@@ -53,7 +53,7 @@ def add_correspondence_and_scan_links(
         links.append(build_document_list_item("correspondence", f"{url}/correspondence/paper", language))
     unlisted = {
         *collect_case_scan_digests(case),
-        *list_readable_message_files(case, caller, now),
+        *list_readable_correspondence_files(case, caller, now),
     } - list_digests_of_removed_files(case)
     for title, digests in (
         *_iter_case_scans_with_titles(case, language),

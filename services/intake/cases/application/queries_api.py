@@ -11,7 +11,7 @@ from services.intake.access import INTAKE_API_PREFIX, OfficialCaller
 from services.intake.cases.application.complaints_summary import load_complaints_summary
 from services.intake.cases.application.expert_reports import can_read_expert_report
 from services.intake.cases.application.findings import load_appeal_options_response
-from services.intake.cases.application.message_files import list_readable_message_files
+from services.intake.cases.application.message_files import list_readable_correspondence_files
 from services.intake.cases.application.receipt import (
     ApplicationReceiptResponse,
     OneTimeCodeOnReceipt,
@@ -32,7 +32,6 @@ from shared.case.disputes.complaints import list_complaint_file_digests
 from shared.case.disputes.hearing import list_hearing_file_digests
 from shared.case.entered_answers import load_figures_for_answers
 from shared.case.loading import load_case
-from shared.case.obligations.reviews import list_report_file_digests
 from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
     CaseAccessScope,
@@ -113,7 +112,7 @@ async def download_scan(request: Request, application: UUID, digest: str, caller
     if digest in list_digests_of_removed_files(case):
         raise ScanRemoved
     work = await get_service_node(request).begin_unit_of_work()
-    readable = {*collect_case_scan_digests(case), *list_readable_message_files(case, caller, work.now)}
+    readable = {*collect_case_scan_digests(case), *list_readable_correspondence_files(case, caller, work.now)}
     if digest not in readable and not await can_read_expert_report(work, case, caller, digest):
         raise NotFound
     return await build_scan_download_response(request, case.person, digest)
@@ -151,7 +150,6 @@ def collect_case_scan_digests(case: Case) -> set[str]:
     scanned = sent.digests if sent else ()
     attached = [file.digest for report in collect_reports(case).values() for file in report.attachments]
     attached += list_complaint_file_digests(case)
-    attached += list_report_file_digests(case)
     corrected = [
         d for f in case.events.values() if isinstance(f.body, EVENT_TYPES_WITH_DOCUMENTS) for d in f.body.documents
     ]

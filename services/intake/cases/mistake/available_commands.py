@@ -21,7 +21,7 @@ from shared.case.corrections import (
     list_digests_of_removed_files,
 )
 from shared.case.disputes.hearing import list_hearing_file_digests
-from shared.case.file_titles import name_document_files, name_message_files
+from shared.case.file_titles import name_document_files, name_message_files, name_report_files
 from shared.case.money.payment_details import get_payment_details
 from shared.case.people.address import get_applicant_address
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
@@ -77,7 +77,7 @@ def _describe_removable_files(case: Case, language: Language) -> dict[str, str]:
     """Map the digest of each removable file of the case to its title. Current files come before replaced files."""
     signed_online = [APPLICATION_FORM_DOCUMENT_CODE] if case.registered.channel == PORTAL_CHANNEL else []
     titles = name_document_files(case, language, without=signed_online)
-    for digest, title in name_message_files(case, language).items():
+    for digest, title in (name_report_files(case, language) | name_message_files(case, language)).items():
         titles.setdefault(digest, title)
     for report in collect_reports(case).values():
         for file, title_code in list_report_attachments(case, report):

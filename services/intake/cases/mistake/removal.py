@@ -16,6 +16,7 @@ from shared.case.case import Case
 from shared.case.conversation import list_case_messages
 from shared.case.corrections import list_digests_of_removed_files
 from shared.case.loading import load_case
+from shared.case.obligations.reviews import list_report_file_digests
 from shared.contracts.conversation import DocumentRemoved
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
@@ -68,4 +69,5 @@ async def when_scan_is_removed_then_delete_unused_file(work: UnitOfWork, row: Ev
 
 
 def _collect_attached_files(case: Case) -> set[str]:
-    return collect_case_scan_digests(case).union(*(message.scans for _, message in list_case_messages(case)))
+    of_messages = (message.scans for _, message in list_case_messages(case))
+    return collect_case_scan_digests(case).union(list_report_file_digests(case), *of_messages)
