@@ -1,4 +1,6 @@
-"""Tells each case of an application what it must know of the others: a changed account, a disputed debt, a revocation."""
+"""Tells each case of an application what it must know of the others: an account, a dispute, a revocation, obligations."""
+
+from itertools import pairwise
 
 from services.commission.contract.account import load_cases_of_application
 from shared.case.case import Case
@@ -8,8 +10,11 @@ from shared.case.loading import load_case
 from shared.case.money.demands import list_demands_to_lift
 from shared.case.money.payment_details import get_payment_details
 from shared.case.money.payment_status import ZERO_TENGE
+from shared.case.obligations.grant import get_earlier_obligations
+from shared.case.obligations.succession import summarize_obligations
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.money import Standing, StandingChanged
+from shared.contracts.obligations import ObligationsInherited
 from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.revocations import GrantRevoked
 from shared.contracts.successors import DebtDisputeChanged
@@ -24,6 +29,7 @@ async def when_case_changes_then_update_its_chain(work: UnitOfWork, row: EventRo
         _pass_account_to_late_successors(work, chain)
         _publish_revocation(work, chain)
         _publish_disputes(work, chain)
+        _pass_obligations_on(work, chain)
 
 
 def _pass_account_to_late_successors(work: UnitOfWork, chain: list[Case]) -> None:
@@ -35,6 +41,16 @@ def _pass_account_to_late_successors(work: UnitOfWork, chain: list[Case]) -> Non
             latest = own
         elif latest and latest.entered_in and latest.payment != get_payment_details(case):
             work.record_integration_event(case.subject, latest)
+
+
+def _pass_obligations_on(work: UnitOfWork, chain: list[Case]) -> None:
+    for case, successor in pairwise(chain):
+        if case.procedure.obligations and (earlier := summarize_obligations(case)) != get_earlier_obligations(
+            successor
+        ):
+            work.record_integration_event(
+                successor.subject, ObligationsInherited(happened_at=work.now, earlier=earlier)
+            )
 
 
 def _has_own_money(case: Case) -> bool:

@@ -1051,7 +1051,7 @@ class CallGrant(TypedDict):
     paid: str
     paid_on: str | None
     report_by: str | None
-    report_state: Literal["waiting", "due", "returned", "handed-in", "breached", "met", "excused", "settled"] | None
+    report_state: Literal["waiting", "due", "returned", "handed-in", "breached", "met", "excused", "settled", "lapsed"] | None
     repaid: str
     owed: str
     is_revoked: bool
@@ -2782,7 +2782,7 @@ class ObligationReviewResponse(TypedDict):
     paragraph: str | None
     number: int
     count: int
-    state: Literal["waiting", "due", "returned", "handed-in", "breached", "met", "excused", "settled"]
+    state: Literal["waiting", "due", "returned", "handed-in", "breached", "met", "excused", "settled", "lapsed"]
     state_title: str
     is_closed: bool
     is_overdue: bool

@@ -3,8 +3,10 @@
 from datetime import date
 from typing import Annotated, Literal
 
+from pydantic import Field
+
 from shared.contracts.answers import EncryptedAnswers
-from shared.contracts.common import CaseFact, Digest, Instant
+from shared.contracts.common import CaseFact, Contract, Digest, Instant
 from shared.contracts.personal import Personal
 from shared.contracts.sensitive import Sensitive, SensitiveModel, SensitiveText
 
@@ -37,7 +39,8 @@ class ObligationReported(ObligationEvent):
 class ObligationReviewed(ObligationEvent):
     """An executor accepted or returned the report or found a breach, or the head excused or reopened the review.
 
-    `repay` is the total that the act's formula asks back after a breach. `due` is the deadline for a returned report.
+    `repay` is the total that the act's formula asks back. An accepted report has it if that much had been returned.
+    `due` is the deadline for a returned report.
     """
 
     outcome: ReviewOutcome
@@ -51,3 +54,34 @@ class ObligationExtended(ObligationEvent):
 
     until: date
     reason: Personal
+
+
+class EarlierReview(Contract):
+    """A review that an earlier case has closed or extended."""
+
+    obligation: str
+    review: int
+    is_last: bool
+    extended_until: date | None
+    closed_as: Literal["met", "excused", "settled"] | None
+
+
+class EarlierObligations(Contract):
+    """How far the earlier cases of an application got with its obligations.
+
+    - `began`: the first day of the first period. `signed` and `paid` are the days that the act's formulas read.
+    - `taken_back`: the standing demands in tenge, by obligation. The empty code has other demands and voluntary returns.
+    """
+
+    began: date | None = None
+    signed: date | None = None
+    paid: date | None = None
+    stopped_since: date | None = None
+    taken_back: dict[str, str] = Field(default_factory=dict)
+    reviews: tuple[EarlierReview, ...] = ()
+
+
+class ObligationsInherited(CaseFact, SensitiveModel):
+    """A successor goes on with the obligations of the earlier cases. When they change, a new event replaces this one."""
+
+    earlier: Annotated[EarlierObligations | None, Sensitive(None)]

@@ -145,6 +145,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         successors.GrantReplaced,
         successors.GrantReinstated,
         successors.DebtDisputeChanged,
+        obligations.ObligationsInherited,
         successors.EarlierPaymentsCounted,
         payment_orders.PayListDrawn,
         payment_orders.PaymentConfirmed,

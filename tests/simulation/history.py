@@ -2,6 +2,7 @@
 
 from collections.abc import AsyncIterator
 from dataclasses import dataclass, field
+from pathlib import Path
 
 from tests.simulation.bank import Bank
 from tests.simulation.ending import Ending
@@ -9,7 +10,7 @@ from tests.simulation.evaluation import EVALUATION_PLACE, check_board_agrees
 from tests.simulation.facts import Reporter
 from tests.simulation.inspection import inspect_installation
 from tests.simulation.invariants import audit, check_offers
-from tests.simulation.moves import Move
+from tests.simulation.moves import Move, parse_history
 from tests.simulation.office import Office
 from tests.simulation.player import Player
 from tests.simulation.restoring import check_restored_copy
@@ -18,6 +19,7 @@ from tests.simulation.undoing import play_and_undo
 from tests.simulation.violations import Violation
 from tests.simulation.world import World
 
+HISTORIES = Path(__file__).with_name("histories")
 COMMANDS_PER_HISTORY = 40
 MOVES_PER_AUDIT = 10
 SEEDS_PER_INSPECTION = 8
@@ -98,3 +100,7 @@ async def replay(office: Office, moves: list[Move], last_stage: str = "inspectio
             yield move, None
 
     return await (await _begin_history(office)).play(choose(), last_stage)
+
+
+def load_history(name: str) -> list[Move]:
+    return parse_history((HISTORIES / f"{name}.yaml").read_text())

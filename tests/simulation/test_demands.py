@@ -1,17 +1,27 @@
 """Reports and demands, with dates and sums worked out by hand. Every history begins on Monday 2 November 2026."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
+from functools import partial
+from io import BytesIO
+from unittest.mock import AsyncMock
 
 import pytest
+from openpyxl import load_workbook
 
+from shared.case.obligations.grant import get_earlier_obligations
+from shared.documents.sample_scan import make_sample_scan_pdf
+from shared.kernel.store.documents import delete_document
+from tests.simulation.acts import build_edition
+from tests.simulation.bank import Bank
 from tests.simulation.ending import Ending
-from tests.simulation.history import replay
+from tests.simulation.history import load_history, replay
 from tests.simulation.inspection import verify_installation
 from tests.simulation.invariants import audit
 from tests.simulation.moves import Move
 from tests.simulation.office import COMMISSION, INTAKE, Json, Office
 from tests.simulation.player import Player
+from tests.simulation.violations import Violation
 
 pytestmark = pytest.mark.server
 
@@ -25,6 +35,8 @@ PAID_BENEFIT = [
     Move("draw-pay-list", at="payments"),
 ]
 """It pays 33,727 tenge a month. Its reviews are due at the end of 2026, and two months after this payment."""
+PAID_INNOVATION = load_history("misused-grant-is-partly-returned")[:23]
+"""It pays 600,000 tenge on 9 November."""
 
 
 @dataclass
@@ -54,12 +66,26 @@ class Grant:
     async def report(self, misspent: str) -> None:
         await self.do("hand-in-report", by="applicant", **{"answers.misspent": misspent})
 
-    async def read(self, path: str) -> Json:
-        world = self.player.world
-        return await world.office.find("official", path.format(world.cases["A"].id))
+    async def report_spending(self, spent: str, at: str = "intake A", **enter: object) -> None:
+        await self.do("hand-in-report", at, "applicant", **{"answers.spent": spent}, **enter)
 
-    async def read_reviews(self) -> list[tuple[str, str]]:
-        reviews = (await self.read(f"{INTAKE}/applications/{{}}/obligations"))["reviews"]
+    async def win_complaint(self) -> None:
+        await self.do("complain", by="applicant", about="decision")
+        await self.do("satisfy-complaint")
+
+    async def erase(self) -> None:
+        world = self.player.world
+        await self.wait(2200)
+        await world.office.command("operator", f"{INTAKE}/persons/{world.cases['A'].applicant}/erasure", {})
+        await world.office.system.settle()
+        await verify_installation(world)
+
+    async def read(self, path: str, case: str = "A") -> Json:
+        world = self.player.world
+        return await world.office.find("official", path.format(world.cases[case].id))
+
+    async def read_reviews(self, case: str = "A") -> list[tuple[str, str]]:
+        reviews = (await self.read(f"{INTAKE}/applications/{{}}/obligations", case))["reviews"]
         return [(review["state"], review["due"][:10]) for review in reviews]
 
     async def read_next_step(self) -> str:
@@ -178,3 +204,148 @@ async def test_report_is_missed_only_after_its_request_was_delivered(office: Off
     assert not await grant.attempt("demand-repayment")
     await grant.do("drop-revocation")
     assert await grant.audit_debt() == 0
+
+
+async def test_successor_keeps_the_reviews_and_days_of_the_earlier_case(office: Office) -> None:
+    grant = await Grant.start(office, PAID_BENEFIT)
+    await grant.report("0")
+    await grant.do("accept-report")
+    await grant.do("extend-obligation", until="2027-03-02")
+    await grant.win_complaint()
+    for command, service in (("file-report", "expertise"), ("grant-service", "commission"), ("notify", "notification")):
+        await grant.do(command, f"{service} A2")
+    await grant.do("excuse-obligation", "intake A2")
+    assert await grant.read_reviews("A2") == [("met", "2026-12-31"), ("excused", "2027-03-02")]
+    assert await grant.read_reviews() == [("met", "2026-12-31"), ("lapsed", "2027-03-02")]
+
+
+async def test_successor_does_not_demand_the_same_misuse_again(office: Office) -> None:
+    grant = await Grant.start(office, PAID_INNOVATION)
+    await grant.report_spending("450000")
+    await grant.do("record-breach")
+    await grant.do("record-voluntary-contract-return", "commission A", sum="30000")
+    await grant.do("intend-demand-for-breach")
+    await grant.hear_and_decide()
+    [(_, day)] = await grant.read_reviews()
+    await grant.wait(7)
+    await grant.win_complaint()
+    await grant.do("withdraw", "intake A2", "applicant")
+    assert await grant.read_reviews("A2") == [("settled", day)]
+
+    await grant.do("complain", by="applicant", about="demand")
+    await grant.do("satisfy-complaint")
+    assert await grant.read_reviews("A2") == [("due", day)]
+    await grant.report_spending("450000", "intake A2")
+    await grant.do("record-breach", "intake A2")
+    assert not await grant.attempt("intend-demand-for-breach", "intake A2", sum="120000.01")
+    await grant.do("intend-demand-for-breach", "intake A2", sum="120000")
+    await verify_installation(grant.player.world)
+
+
+async def test_larger_successor_asks_for_a_report_but_counts_the_earlier_demand(office: Office) -> None:
+    lowering = Move("propose-sum", at="sitting A", item="A", enter={"sum": "500000", "reason": "Text"})
+    grant = await Grant.start(office, [*PAID_INNOVATION[:11], lowering, *PAID_INNOVATION[11:]])
+    await grant.report_spending("450000")
+    await grant.do("record-breach")
+    await grant.do("intend-demand-for-breach", sum="50000")
+    await grant.hear_and_decide()
+    await grant.win_complaint()
+    for move in (*PAID_INNOVATION[1:11], replace(lowering, enter={"sum": "600000"}), *PAID_INNOVATION[11:]):
+        assert await grant.player.play(replace(move, at=move.at.replace(" A", " A2"), item=move.item and "A2")), move
+    await grant.report_spending("530000", "intake A2")
+    await grant.do("record-breach", "intake A2")
+    [review] = (await grant.read(f"{INTAKE}/applications/{{}}/obligations", "A2"))["reviews"]
+    assert review["repay"] == "20000.00"
+
+
+async def test_report_is_accepted_while_the_unspent_rest_is_back(office: Office) -> None:
+    grant = await Grant.start(office, PAID_INNOVATION)
+    await grant.do("intend-demand", sum="100000")
+    await grant.hear_and_decide()
+    await grant.do("record-contract-repayment", "commission A", sum="100000")
+    await grant.report_spending("450000")
+    assert not await grant.attempt("accept-report")
+    await grant.do("record-voluntary-contract-return", "commission A", sum="50000")
+    assert not await grant.attempt("record-breach")
+    await grant.do("accept-report")
+    assert await grant.read_next_step() == "closed"
+
+    await grant.do("withdraw-demand")
+    assert "review_obligation" in await grant.read_tasks()
+
+
+async def test_erasure_blanks_what_a_successor_inherited(office: Office) -> None:
+    grant = await Grant.start(office, PAID_BENEFIT)
+    await grant.do("record-voluntary-return", "benefit A", sum="100")
+    await grant.report("5000")
+    await grant.do("record-breach")
+    await grant.do("intend-demand-for-breach", sum="4900", stop_since="2026-11-02")
+    await grant.hear_and_decide()
+    await grant.do("record-return", "benefit A", sum="33627")
+    await grant.win_complaint()
+    await grant.do("withdraw", "intake A2", "applicant")
+    world = grant.player.world
+    assert get_earlier_obligations(await world.load(world.cases["A2"])).taken_back
+    await grant.erase()
+    assert not get_earlier_obligations(await world.load(world.cases["A2"])).taken_back
+
+
+async def test_lost_standard_terms_are_found_while_they_are_in_use(office: Office) -> None:
+    world = (await Grant.start(office, [])).player.world
+    path = f"{COMMISSION}/procedures/{build_edition('innovation').edition.code}/standard-terms"
+    await office.send(office.tokens["operator"], "POST", path, files={"file": ("a.pdf", make_sample_scan_pdf("terms"))})
+    await office.system.settle()
+    await verify_installation(world)
+    await office.system.nodes["commission"].store.pool.execute("delete from documents")
+    with pytest.raises(Violation, match="its file is missing"):
+        await verify_installation(world)
+    await office.command("operator", f"{path}/removal", {})
+    await office.system.settle()
+    await verify_installation(world)
+
+
+async def test_accountant_does_not_get_an_order_that_the_treasury_has_fetched(
+    office: Office, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(Bank, "pay_new_orders", AsyncMock())
+    grant = await Grant.start(office, PAID_INNOVATION[:-2])
+    await grant.do("sign-contract", "commission A")
+
+    async def count_rows() -> int:
+        path = f"{COMMISSION}/calls/{build_edition('innovation').edition.code}/autumn/orders-to-pay"
+        response = await office.send(office.tokens["official"], "GET", path)
+        return len(list(load_workbook(BytesIO(response.content)).active.values)) - 1
+
+    assert await count_rows() == 1
+    await grant.player.bank.read_feed()
+    assert await count_rows() == 0
+
+
+async def test_file_of_a_report_is_guarded_like_that_of_a_message(office: Office) -> None:
+    grant = await Grant.start(office, PAID_INNOVATION)
+    world = grant.player.world
+    case = await world.load(world.cases["A"])
+    documents = f"{INTAKE}/applications/{case.subject}/documents"
+    applicant = world.get_token("applicant", "intake A")
+    upload = partial(
+        office.send, applicant, "POST", documents, files={"file": ("a.pdf", make_sample_scan_pdf("receipt"))}
+    )
+    digest = (await upload()).json()["id"]
+
+    async def download(reader: str) -> int:
+        return (await office.send(office.tokens[reader], "GET", f"{documents}/{digest}")).status_code
+
+    await grant.report_spending("600000", scans=[digest])
+    assert [await download(reader) for reader in ("colleague", "member", "expert")] == [200, 404, 404]
+    removals = await world.fetch_offers("official", "intake A", lambda name: name == "remove-scan")
+    [removal] = [offer for offer in removals if offer["item"] == digest]
+    assert await grant.player.play(Move("remove-scan", at="intake A"), removal)
+    await verify_installation(world)
+
+    await upload()
+    await grant.do("return-report")
+    await grant.report_spending("600000", scans=[digest])
+    assert await download("colleague") == 200
+    await delete_document(office.system.nodes["intake"].store.pool, case.person, digest)
+    with pytest.raises(Violation, match="its file is missing"):
+        await verify_installation(world)

@@ -1,7 +1,6 @@
 """Plays the shrunk histories and a few seeds. `make simulate` plays many more."""
 
 from dataclasses import replace
-from pathlib import Path
 from unittest.mock import AsyncMock
 
 import pytest
@@ -9,16 +8,15 @@ import pytest
 from services.commission.benefits.entitlement import earlier_grants
 from services.commission.benefits.entitlement.chain import BenefitChain
 from services.commission.benefits.entitlement.domain import Entitlement
-from tests.simulation.history import History, play_seed, replay
+from tests.simulation.history import HISTORIES, History, load_history, play_seed, replay
 from tests.simulation.model.law import add_months
-from tests.simulation.moves import Move, format_history, parse_history
+from tests.simulation.moves import Move, format_history
 from tests.simulation.office import Office
 from tests.simulation.player import Player
 from tests.simulation.shrinking import Shrinker
 from tests.simulation.violations import require
 from tests.support.variations import variations
 
-HISTORIES = Path(__file__).with_name("histories")
 ENDING_WITH_A_REFUSED_MOVE = {
     "late-invitation-leaves-time-to-sign",
     "successor-stays-in-the-register",
@@ -34,10 +32,6 @@ FOUND_BY_THE_INSPECTION = {
 LAGGING_NOTE = Move("add-note", at="intake A", lag=1)
 
 pytestmark = pytest.mark.server
-
-
-def load_history(name: str) -> list[Move]:
-    return parse_history((HISTORIES / f"{name}.yaml").read_text())
 
 
 def list_events(office: Office) -> list[tuple[object, ...]]:

@@ -14,6 +14,7 @@ from shared.case.money.payment_details import pays_by_contract
 from shared.case.money.payment_orders import find_contract_task
 from shared.case.money.payment_status import calculate_payment_status
 from shared.case.money.recalculations import get_current_benefit
+from shared.case.obligations.grant import get_earlier_obligations
 from shared.case.obligations.reviews import CLOSED_STATES, list_reviews
 from shared.case.successors import get_contract_sum
 from shared.texts.amounts import format_money
@@ -66,7 +67,7 @@ def _is_contract_settled(case: Case) -> bool:
     """A successor does not know what is owed under the earlier contracts."""
     demands = list_standing_demands(case)
     is_unknown = any(case.registered.predecessors or not demand.is_in_balance for demand in demands)
-    return not (is_unknown or find_contract_task(case))
+    return not (is_unknown or get_earlier_obligations(case).taken_back or find_contract_task(case))
 
 
 def _describe_benefit_step(case: Case, given: dict[str, Any]) -> dict[str, Any] | None:

@@ -53,7 +53,7 @@ from shared.case.money.payment_status import (
     describe_debt,
 )
 from shared.case.money.recalculations import get_current_benefit
-from shared.case.obligations.reviews import list_reviews
+from shared.case.obligations.reviews import list_reviews_to_show
 from shared.case.people.assignees import get_involved_offices_except_provider
 from shared.case.people.representation import get_representative, get_representative_name
 from shared.case.progress import OpenStep
@@ -116,7 +116,11 @@ def build_application_state(case: Case) -> JsonObject:
         "messages": build_display_name_placeholder("messages"),
         "result": build_case_result_json(case),
         "contradictions": build_display_name_placeholder("contradictions"),
-        **({"has_obligations": True} if list_reviews(case) or list_demands(case) or get_sum_given_back(case) else {}),
+        **(
+            {"has_obligations": True}
+            if list_reviews_to_show(case) or list_demands(case) or get_sum_given_back(case)
+            else {}
+        ),
         **({"is_calculated": True} if case.procedure.is_calculated else {}),
     }
     return {**state, "next_step": describe_next_step(case, state)}

@@ -16,18 +16,46 @@ from shared.case.successors import find_decision_cancelled_event, find_last_deci
 from shared.case.takeover import has_taken_over_grant
 from shared.contracts.commission import ApplicationDetermined, ContractSigned, PaymentMade
 from shared.contracts.money import PaymentWithheld
+from shared.contracts.obligations import EarlierObligations, ObligationsInherited
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.procedure.calculator import Calculator
 from shared.procedure.figures import OperatorEnteredReferenceAmounts
 from shared.procedure.obligations import GrantFacts
 
 
-def is_bound_by_obligations(case: Case) -> bool:
-    """The obligations are in an application's newest case. An imported grant has none, because it has no answers."""
+def was_bound_by_obligations(case: Case) -> bool:
+    """An imported grant has no obligations, because it has no answers."""
     if not case.procedure.obligations or not case.progress.ended or case.is_erased or has_taken_over_grant(case):
         return False
-    has_lapsed = find_decision_cancelled_event(case) or find_standing_revocation(case) or find_stop_for_death(case)
-    return has_revocable_grant(case) and not has_lapsed
+    return has_revocable_grant(case)
+
+
+def is_bound_by_obligations(case: Case) -> bool:
+    """The obligations are in an application's newest case."""
+    return was_bound_by_obligations(case) and not (
+        find_decision_cancelled_event(case) or find_standing_revocation(case) or find_stop_for_death(case)
+    )
+
+
+def get_earlier_obligations(case: Case) -> EarlierObligations:
+    inherited = case.get_latest_event(ObligationsInherited)
+    return inherited.earlier if inherited and inherited.earlier else EarlierObligations()
+
+
+def grants_more_than_before(case: Case) -> bool:
+    """A benefit's later recalculation does not count, so that it reopens no review."""
+    held = case.registered.held
+    before = (held.contracted or held.sum) if held else None
+    gives = get_granted_benefit(case)
+    granted = gives.total if gives else get_granted_sum(case)
+    return has_ended_with_grant(case) and Fraction(granted or 0) > Fraction(before or 0)
+
+
+def find_day_of_stop(case: Case) -> date | None:
+    """Return since when a running benefit is stopped. If the case has granted none, it is in an earlier case."""
+    if (gives := get_granted_benefit(case)) is None:
+        return get_earlier_obligations(case).stopped_since
+    return calculate_payment_status(case, gives).since if gives.every or gives.last else None
 
 
 def collect_answers_of_grant(case: Case) -> dict[str, str]:
@@ -53,7 +81,7 @@ def create_obligation_calculator(
 
 
 def collect_grant_facts(case: Case) -> GrantFacts:
-    """A successor that has nothing of its own to sign or pay counts from its end."""
+    """A successor that grants no more keeps the earlier days. Its end stands in for a payment that it cannot learn of."""
     ended = case.progress.ended
     held = case.registered.held
     granted = get_granted_sum(case)
@@ -65,6 +93,10 @@ def collect_grant_facts(case: Case) -> GrantFacts:
     signing = case.get_latest_event(ContractSigned) or decision
     signed = case.calendar.to_local_date(signing.happened_at if signing else ended.at)
     paid = _find_day_of_payment(case) or (signed if held and not _awaits_payment(case) else None)
+    earlier = get_earlier_obligations(case)
+    if earlier.signed and not grants_more_than_before(case):
+        signed = signed if isinstance(signing, ContractSigned) else earlier.signed
+        paid = earlier.paid or (paid if case.procedure.gives else None)
     return GrantFacts(Fraction(granted) if granted else None, signed, paid)
 
 

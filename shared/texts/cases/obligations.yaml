@@ -124,6 +124,9 @@ problems:
       kk: "Жауаптар дұрыс болмаса, алдымен өзіңіз анықтағанды енгізіңіз."
       ru: "Если ответы неверны, сначала внесите то, что установили сами."
       en: "If they are wrong, first enter what you have found."
+  nothing-left-to-return:
+    title: {kk: "Бұл есеп бойынша талап ететін сома қалмады", ru: "По этому отчёту требовать больше нечего", en: "This report leaves nothing more to demand"}
+    fix: {kk: "Есепті қабылдаңыз немесе қайтарыңыз.", ru: "Примите отчёт или верните его.", en: "Accept the report, or return it."}
   extension-not-later:
     title: {kk: "Мерзімді бұл күнге ауыстыруға болмайды", ru: "На этот день срок перенести нельзя", en: "The time cannot be extended to this day"}
     detail: {kk: "Ең ерте күн – {earliest}, ең кеші – {latest}.", ru: "Самая ранняя дата – {earliest}, самая поздняя – {latest}.", en: "It must lie between {earliest} and {latest}."}

@@ -62,6 +62,7 @@ DemandApplied: {kk: "Талап бойынша есеп айырысу жаңа�
 ObligationReminded: {kk: "Алушыға есеп туралы ескертілді", ru: "Получателю напомнили об отчёте", en: "The recipient was reminded of a report"}
 ObligationReported: {kk: "Міндеттеме бойынша есеп тапсырылды", ru: "Сдан отчёт по обязательству", en: "A report on an obligation was handed in"}
 ObligationReviewed: {kk: "Міндеттеменің орындалуы қаралды", ru: "Рассмотрено исполнение обязательства", en: "An obligation was reviewed"}
+ObligationsInherited: {kk: "Бұрынғы істің міндеттемелері ескерілді", ru: "Учтены обязательства из прежнего дела", en: "The obligations of the earlier case were carried over"}
 ObligationExtended: {kk: "Есеп мерзімі ұзартылды", ru: "Срок отчёта продлён", en: "The time for a report was extended"}
 ImportChanged: {kk: "Істерді көшірудің күйі өзгерді", ru: "Изменилось состояние переноса дел", en: "An import of old work changed"}
 SpendingTakenOver: {kk: "Бұрынғы шығыс көшірілді", ru: "Перенесён прежний расход", en: "Money spent earlier was taken over"}

@@ -8,6 +8,7 @@ breached: {kk: "Бұзушылық тіркелді", ru: "Зафиксиров�
 met: {kk: "Орындалды", ru: "Исполнено", en: "Met"}
 excused: {kk: "Талапсыз жабылды", ru: "Закрыто без требования", en: "Closed without a demand"}
 settled: {kk: "Тексеру аяқталды", ru: "Проверка завершена", en: "The review is over"}
+lapsed: {kk: "Бұл істе енді қаралмайды", ru: "В этом деле больше не рассматривается", en: "No longer reviewed in this case"}
 reported: {kk: "Алушының есебі", ru: "Отчёт получателя", en: "The recipient's report"}
 entered: {kk: "Есепті қызметкер енгізді", ru: "Отчёт внёс сотрудник", en: "Entered by an official"}
 accepted: {kk: "Есеп қабылданды", ru: "Отчёт принят", en: "The report was accepted"}

@@ -19,7 +19,7 @@ from shared.case.money.demands import (
 )
 from shared.case.obligations.grant import collect_answers_of_grant, list_names_of_grant
 from shared.case.obligations.periods import build_request_to_repay
-from shared.case.obligations.reviews import ObligationReview, list_reviews
+from shared.case.obligations.reviews import ObligationReview, list_reviews_to_show
 from shared.contracts.answers import unpack_answers
 from shared.contracts.common import CaseFact
 from shared.contracts.obligations import ObligationExtended, ObligationReported, ObligationReviewed
@@ -39,7 +39,7 @@ async def get_obligations(
 ) -> schemas.ObligationsResponse:
     work, case = await open_case_to_read_decision(request, caller, application)
     return schemas.ObligationsResponse(
-        reviews=[_describe_review(review, work.now, language) for review in list_reviews(case)],
+        reviews=[_describe_review(review, work.now, language) for review in list_reviews_to_show(case)],
         demands=[_describe_demand(case, demand) for demand in list_demands(case)],
         given_back=f"{get_sum_given_back(case):.2f}",
     )

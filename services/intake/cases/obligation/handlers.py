@@ -74,9 +74,10 @@ async def accept_obligation_report(
 ) -> str:
     found = await _load_review(work, acting, application, review, Role.EXECUTOR)
     _require_state(found, "handed-in")
-    if (await check_report_for_breach(work, found)).is_breached:
+    finding = await check_report_for_breach(work, found)
+    if finding.is_breached and not found.is_made_good(finding.repay):
         raise refusals.ReportShowsBreach
-    return _record_outcome(work, found, "accepted", None)
+    return _record_outcome(work, found, "accepted", None, finding.repay)
 
 
 @router.command("/breach", "Record that the report shows a breach, for the head to decide", roles=[Role.EXECUTOR])
@@ -88,6 +89,8 @@ async def record_obligation_breach(
     finding = await check_report_for_breach(work, found)
     if finding.is_breached is False:
         raise refusals.ReportShowsNoBreach
+    if found.is_made_good(finding.repay):
+        raise refusals.NothingLeftToReturn
     return _record_outcome(work, found, "breached", command.reason, finding.repay)
 
 

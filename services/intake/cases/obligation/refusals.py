@@ -35,6 +35,10 @@ class ReportShowsNoBreach(Refused):
     """By the act's condition, the report's answers are no breach."""
 
 
+class NothingLeftToReturn(Refused):
+    """All that the report's answers ask back has been returned or demanded already."""
+
+
 class ExtensionNotLater(Refused):
     """The new last day must lie from `earliest` to `latest`."""
 

@@ -32,7 +32,8 @@ class ObligationReviewResponse(BaseModel):
     number: int
     count: int
     state: ReviewState = Field(
-        description="`waiting` has no date yet. `settled` follows a demand or a voluntary return"
+        description="`waiting` has no date yet. `settled` follows a demand or a voluntary return. "
+        "`lapsed` has ended with the grant, or goes on in a successor"
     )
     state_title: str
     is_closed: bool
