@@ -3655,6 +3655,7 @@ class MessageText(TypedDict):
 @final
 class DemoCaseSettings(TypedDict):
     starts_on: str
+    unlisted: bool
 
 
 @final

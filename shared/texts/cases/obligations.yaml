@@ -115,6 +115,9 @@ problems:
   obligation-report-empty:
     title: {kk: "Есеп бос", ru: "Отчёт пуст", en: "The report is empty"}
     fix: {kk: "Түсініктеме жазыңыз немесе файл тіркеңіз.", ru: "Напишите пояснение или приложите файл.", en: "Write a comment or attach a file."}
+  obligation-report-changed:
+    title: {kk: "Нысанды ашқаннан кейін есеп өзгерді", ru: "Отчёт изменился после открытия формы", en: "The report has changed since the form was opened"}
+    fix: {kk: "Жаңа есепті істің бетінен оқыңыз.", ru: "Прочитайте новый отчёт на странице дела.", en: "Read the new report on the case's page."}
   report-shows-breach:
     title: {kk: "Есептегі жауаптар бойынша міндеттеме бұзылған", ru: "По ответам в отчёте обязательство нарушено", en: "The answers in the report show a breach"}
     fix: {kk: "Бұзушылықты тіркеңіз немесе есепті қайтарыңыз.", ru: "Зафиксируйте нарушение или верните отчёт.", en: "Record the breach, or return the report."}

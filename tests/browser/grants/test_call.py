@@ -1,5 +1,6 @@
 """A department sets up a call on an empty installation, and takes it to a report and a repayment, using only the pages."""
 
+from copy import copy
 from dataclasses import dataclass, field
 from io import BytesIO
 from pathlib import Path
@@ -216,6 +217,9 @@ async def review_reports(department: Department, timely: Project, late: Project)
     """Paid on 28 April, a project of one month reports a month after its end. 28 June is a Sunday."""
     await department.pass_time("2026-06-01 10:00")
     await enter_report(department, timely, unspent=0)
+    stale = copy(await department.open("executor", f"/cases/{timely.id}/accept-report"))
+    await run_command(department, "executor", timely, "enter-report", {"answers.jobs_created": "1", "text": "Осмотр"})
+    await stale.submit(status=409)
     await run_command(department, "executor", timely, "accept-report")
     await hand_over(await department.open("clerk"))
     await department.pass_time("2026-07-01 10:00")

@@ -47,7 +47,9 @@ async def _list_officials_commands(
     later = {"until": handlers.find_earliest_extension(review, work.now).isoformat()}
     last_day = {"present_last_day": review.case.calendar.to_local_date(review.due)} if review.due else {}
     return [
-        CandidateCommand("accept-report", handlers.accept_obligation_report, path),
+        CandidateCommand(
+            "accept-report", handlers.accept_obligation_report, path, {"version_seen": len(review.events)}
+        ),
         CandidateCommand("record-breach", handlers.record_obligation_breach, path, summary_values=calculated),
         CandidateCommand("return-report", handlers.return_obligation_report, path),
         _add_report_fields(enter, review, language),

@@ -23,6 +23,8 @@ class ReportOnObligation(Command):
 class AcceptObligationReport(Command):
     """Confirms that the obligation is met for this review."""
 
+    version_seen: int | None = Field(None, description="From the offered command. Refused if a newer report has come")
+
 
 class ExplainObligationReview(Command):
     """Returns the report, records a breach, or excuses or reopens the review."""

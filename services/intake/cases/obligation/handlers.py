@@ -70,10 +70,12 @@ async def report_on_obligation(
 
 @router.command("/acceptance", "Accept the report", roles=[Role.EXECUTOR])
 async def accept_obligation_report(
-    work: UnitOfWork, acting: ActorContext, application: UUID, review: str, _: commands.AcceptObligationReport
+    work: UnitOfWork, acting: ActorContext, application: UUID, review: str, command: commands.AcceptObligationReport
 ) -> str:
     found = await _load_review(work, acting, application, review, Role.EXECUTOR)
     _require_state(found, "handed-in")
+    if command.version_seen not in (None, len(found.events)):
+        raise refusals.ObligationReportChanged
     finding = await check_report_for_breach(work, found)
     if finding.is_breached and not found.is_made_good(finding.repay):
         raise refusals.ReportShowsBreach

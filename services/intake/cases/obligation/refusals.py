@@ -27,6 +27,10 @@ class ObligationReportEmpty(Refused):
     field = "/text"
 
 
+class ObligationReportChanged(Refused):
+    """The report was replaced after the executor had read it."""
+
+
 class ReportShowsBreach(Refused):
     """By the act's condition, the report's answers are a breach."""
 
