@@ -216,7 +216,7 @@ grants-record-signature: {kk: "Қағаздағы қолдарды жазу", ru
 grants-record-contract-payment: {kk: "Төлемдерді жазу", ru: "Записать выплаты", en: "Record the payments"}
 grants-confirm-request: {kk: "Жазбаларды растау", ru: "Подтвердить записи", en: "Confirm the entries"}
 grants-orders: {kk: "Бухгалтерге арналған кесте", ru: "Таблица для бухгалтера", en: "The accountant's table"}
-grants-orders-how: {kk: "Төлем жазылғанша тапсырма кестеде қалады. Екі рет төлемеңіз.", ru: "Поручение остаётся в ней, пока выплата не записана. Не платите дважды.", en: "An order stays in it until its payment is recorded. Do not pay twice."}
+grants-orders-how: {kk: "Төлем жазылғанша тапсырма кестеде қалады. Бұрын жүктелгені белгіленеді.", ru: "Поручение остаётся в ней, пока выплата не записана. Уже скачанные помечены.", en: "An order stays in it until its payment is recorded. Those downloaded before are marked."}
 grants-project: {kk: "Жоба", ru: "Проект", en: "Project"}
 grants-state: {kk: "Жағдайы", ru: "Состояние", en: "State"}
 grants-debt: {kk: "Берешек", ru: "Долг", en: "Owed"}

@@ -31,3 +31,5 @@ sum: {kk: "Сомасы, теңге", ru: "Сумма, тенге", en: "Sum, te
 ordered-on: {kk: "Тапсырма күні", ru: "Дата поручения", en: "Ordered on"}
 purpose: {kk: "Төлемнің мақсаты", ru: "Назначение платежа", en: "Purpose of the payment"}
 grant-under-contract: {kk: "{number} шарты бойынша грант, № {order} тапсырма", ru: "Грант по договору {number}, поручение № {order}", en: "Grant under contract {number}, order {order}"}
+warning: {kk: "Ескерту", ru: "Внимание", en: "Warning"}
+downloaded-before: {kk: "Төленген болуы мүмкін, бұрын жүктелген: {day}", ru: "Возможно, оплачено: уже скачано {day}", en: "It may be paid: downloaded before on {day}"}

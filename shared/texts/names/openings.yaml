@@ -27,6 +27,8 @@ results: {kk: нәтиже құжаттары, ru: документы о реш�
 entitlements: {kk: тағайындалған көмек, ru: назначенная помощь, en: what was granted}
 pay-lists: &pay-list {kk: төлем тізімі, ru: платёжный список, en: a pay list}
 pay-list.xlsx: *pay-list
+orders-to-pay: *pay-list
+calls: {kk: конкурс өтініштерінің кестесі, ru: таблица заявлений конкурса, en: the table of a call's applications}
 lists: *pay-list
 outcomes: {kk: төлемнің жағдайы, ru: состояние выплаты, en: the state of a payment}
 people: &people {kk: адамдар тізімі, ru: список людей, en: the list of people}

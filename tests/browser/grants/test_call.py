@@ -197,6 +197,8 @@ async def pay(department: Department, winners: list[Project]) -> None:
     orders = await read_workbook(page, "The accountant's table")
     shown = [(row["BIN or IIN"], row["Account (IBAN)"], row["Sum, tenge"]) for row in orders]
     assert shown == [(one.iin, one.iban, one.amount) for one in winners]
+    assert {row["Warning"] for row in orders} == {None}
+    assert all("may be paid" in row["Warning"] for row in await read_workbook(page, "The accountant's table"))
     await page.follow(text="Record the payments")
     await page.submit({"on": "2026-04-28"} | {f"{one.id}.reference": f"PP-{one.index}" for one in winners})
     assert await read_workbook(page, "The accountant's table") == []

@@ -88,7 +88,7 @@ async def download_orders_to_pay(
     """An order is left out if it is withheld, a treasury has fetched it, or an entry waits for a second official."""
     work, call = await _open_call(request, caller, key, CasePart.BANK_ACCOUNTS)
     orders = await queries.list_orders_to_pay(work, call)
-    await log_data_access(request, caller, {money.case.application for money, _ in orders})
+    await log_data_access(request, caller, {one.money.case.application for one in orders})
     content = await asyncio.to_thread(workbooks.write_orders_workbook, orders, language)
     return _serve_workbook(content, "orders-to-pay.xlsx")
 

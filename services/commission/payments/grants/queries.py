@@ -1,6 +1,7 @@
 """Reads the rows of a call's table, and adds the names and accounts that no read model stores."""
 
 from collections.abc import Sequence
+from datetime import datetime
 from typing import NamedTuple, get_args
 from uuid import UUID
 
@@ -24,6 +25,16 @@ LAST_READINGS_SQL = """select (person ->> 'application')::uuid, max((data::jsonb
   from events, jsonb_array_elements(data::jsonb -> 'people') person
   where type = 'PaymentOrderRead' and (person ->> 'application')::uuid = any($1::uuid[]) group by 1"""
 """Selects when a treasury's program last fetched an order of each of these applications."""
+LAST_DOWNLOADS_SQL = """select subject::uuid, max(at) from openings
+  where subject = any($1::text[]) and route like '%/orders-to-pay' group by subject"""
+
+
+class OrderToPay(NamedTuple):
+    """`downloaded_at` is when the accountant's table last had this order, as the access log knows."""
+
+    money: ContractMoney
+    order: ContractOrder
+    downloaded_at: datetime | None
 
 
 class CallRow(NamedTuple):
@@ -73,7 +84,7 @@ async def fetch_call_rows(
     return found
 
 
-async def list_orders_to_pay(work: UnitOfWork, call: LatestCallDefinition) -> list[tuple[ContractMoney, ContractOrder]]:
+async def list_orders_to_pay(work: UnitOfWork, call: LatestCallDefinition) -> list[OrderToPay]:
     """Return the orders without an outcome, as they are now.
 
     A contract with an unconfirmed entry is left out, because that may be its payment or a new account. So is an order
@@ -83,13 +94,19 @@ async def list_orders_to_pay(work: UnitOfWork, call: LatestCallDefinition) -> li
     unconfirmed = await _find_cases_with_unconfirmed_entry(work, call)
     applications = [one for row in rows if (one := UUID(row["subject"])) not in unconfirmed]
     fetched_at = {row[0]: row[1] for row in await work.store.pool.fetch(LAST_READINGS_SQL, applications)}
+    downloads = {row[0]: row[1] for row in await work.store.pool.fetch(LAST_DOWNLOADS_SQL, [*map(str, applications)])}
     return [
-        (money, state.order)
+        _add_last_download(money, state.order, downloads.get(money.case.application))
         for money in await load_money_of_listed_contracts(work, applications)
         for state in money.balance.orders.values()
         if state.outcome is None and not money.is_withheld(state)
         if (fetched := fetched_at.get(money.case.application)) is None or fetched < state.order.at
     ]
+
+
+def _add_last_download(money: ContractMoney, order: ContractOrder, at: datetime | None) -> OrderToPay:
+    is_of_earlier_order = at is not None and order.number > 1 and at < order.at
+    return OrderToPay(money, order, None if is_of_earlier_order else at)
 
 
 async def _find_cases_with_unconfirmed_entry(work: UnitOfWork, call: LatestCallDefinition) -> set[UUID | None]:

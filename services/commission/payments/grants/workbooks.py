@@ -11,9 +11,7 @@ from services.commission.benefits.entitlement.payee import (
     get_personal_text_or_empty,
 )
 from services.commission.benefits.recipient_list.banks import load_bank_directory
-from services.commission.contract.values import ContractOrder
-from services.commission.payments.contract.money import ContractMoney
-from services.commission.payments.grants.queries import CallRow
+from services.commission.payments.grants.queries import CallRow, OrderToPay
 from shared.procedure.answer_tables import format_answer
 from shared.procedure.form_fields import FormColumn
 from shared.tables.xlsx import new_list_workbook
@@ -41,7 +39,16 @@ APPLICATION_COLUMN_WIDTHS = {
     "debt": 16,
 }
 ANSWER_COLUMN_WIDTH = 20
-ORDER_COLUMN_WIDTHS = {"recipient": 36, "bin": 16, "account": 26, "bic": 14, "sum": 16, "ordered-on": 13, "purpose": 50}
+ORDER_COLUMN_WIDTHS = {
+    "recipient": 36,
+    "bin": 16,
+    "account": 26,
+    "bic": 14,
+    "sum": 16,
+    "warning": 56,
+    "ordered-on": 13,
+    "purpose": 50,
+}
 Cells = Sequence[StreamedCellValue]
 
 
@@ -118,25 +125,29 @@ def _convert_answer(field: FormColumn, stored: str, language: Language) -> Strea
     return format_answer(field, stored, language)
 
 
-def write_orders_workbook(orders: Iterable[tuple[ContractMoney, ContractOrder]], language: Language) -> bytes:
-    cells = [_build_order_cells(money, order, language) for money, order in orders]
+def write_orders_workbook(orders: Iterable[OrderToPay], language: Language) -> bytes:
+    cells = [_build_order_cells(one, language) for one in sorted(orders, key=lambda one: bool(one.downloaded_at))]
     title = get_display_name_for_code("grants", "to-pay", language)
     return _write_workbook(title, _name_columns(ORDER_COLUMN_WIDTHS, language), cells)
 
 
-def _build_order_cells(money: ContractMoney, order: ContractOrder, language: Language) -> Cells:
+def _build_order_cells(to_pay: OrderToPay, language: Language) -> Cells:
+    money, order, downloaded_at = to_pay
     case, details = money.case, money.get_account_of_order(order)
     iban = get_personal_text_or_empty(details.iban) if details else ""
     bank = load_bank_directory().find_bank(iban) if iban else None
-    purpose = load_display_names("grants")["grant-under-contract"]
+    texts = load_display_names("grants")
     return (
         get_applicant_name(case),
         get_personal_text_or_empty(case.registered.applicant.number),
         iban or format_payment_details(details, language),
         bank.bic if bank else "",
         order.sum,
+        texts["downloaded-before"].render(language, {"day": case.calendar.to_local_date(downloaded_at)})
+        if downloaded_at
+        else "",
         case.calendar.to_local_date(order.at),
-        purpose.render(language, {"number": case.registered.number, "order": str(order.number)}),
+        texts["grant-under-contract"].render(language, {"number": case.registered.number, "order": str(order.number)}),
     )
 
 
