@@ -98,7 +98,7 @@ class TestFictionalRegion:
         assert run_with_act(act_folder, "lint", str(act_folder)).returncode == 0
         listed = json.loads(run_with_act(act_folder, "procedures", "list", "--json").stdout)
         assert PROCEDURE in {p["code"] for p in listed}
-        assert len(listed) == 14
+        assert len(listed) == 15
 
     def test_unknown_key_in_an_external_act_is_reported_before_startup(self, act_folder: Path) -> None:
         path = act_folder / "startups.yaml"

@@ -152,10 +152,10 @@ class TestDiagnosticCommands:
         report = demo.run_json("verify")
         assert (report["clean"], report["differences"]) == (True, [])
         assert report["journal"] == {"reconciled": True, "unsettled": 0}
-        # Intake: the calendar, 13 editions, the registration and the refusal; a name and a notice of the new password
+        # Intake: the calendar, 14 editions, the registration and the refusal; a name and a notice of the new password
         # for each of thirteen officials; the applicant's password and opened cabinet. Notification: the notice
         # and its delivery.
-        assert (report["facts"]["intake"], report["facts"]["notification"]) == (44, 2)
+        assert (report["facts"]["intake"], report["facts"]["notification"]) == (45, 2)
 
     async def test_verify_prints_a_difference_and_exits_with_1(self, demo: RunningDemo) -> None:
         store = EmbeddedPostgres(demo.system.home).build_database_dsn(get_database_name("notification"))
