@@ -13,7 +13,7 @@ POLL_SECONDS = 0.5
 
 
 async def import_table(
-    client: Client, provider: str, file: Path, matching: dict[str, Any], *, only_check: bool = False
+    client: Client, provider: str, file: Path, matching: dict[str, Any], *, only_check: bool = False, page: int = 1
 ) -> dict[str, Any]:
     """Return the preview. Its `import` is the import that has ended or awaits approval, or None if none was started.
 
@@ -22,7 +22,7 @@ async def import_table(
     path = f"/api/intake/v1/providers/{quote(provider, safe='')}/imports"
     files, data = {"file": (file.name, await asyncio.to_thread(file.read_bytes))}, {"matching": json.dumps(matching)}
     with track_progress("Checking the table"):
-        preview = await client.command(f"{path}/tables/checks", files=files, data=data)
+        preview = await client.command(f"{path}/tables/checks", files=files, data=data | {"page": str(page)})
         for charge in preview["budgets"]:
             charge["available"] = await _fetch_available_budget(client, provider, charge["year"])
     if only_check or preview["digest"] is None:

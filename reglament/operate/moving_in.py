@@ -33,6 +33,10 @@ def import_office_table(
         Texts, typer.Option(metavar="[SHEET!]FIELD=CODE", help="Set a field for rows that lack it: kind=help.")
     ] = None,
     skip_sheet: Annotated[Texts, typer.Option(metavar="SHEET", help="Leave a sheet out.")] = None,
+    answer: Annotated[
+        Texts, typer.Option(metavar="ID=ANSWER", help="Answer a question of the preview, one of its texts, or a row.")
+    ] = None,
+    page: Annotated[int, typer.Option(min=1, help="The page of the preview's rows to show.")] = 1,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Import running cases, benefits, contracts, given help and spending from an office's table.
@@ -46,8 +50,12 @@ def import_office_table(
             f"split it into files of at most {MAX_TAKEOVER_SPREADSHEET_MEGABYTES} MB", param_hint="FILE"
         )
     matching = _build_matching(column or [], value or [], default or [], skip_sheet or [])
+    if answer:
+        matching["answers"] = dict(map(_split_option, answer))
     result = call_api(
-        lambda client: import_table(client, provider, file, matching, only_check=check), None, IMPORT_TIMEOUT_SECONDS
+        lambda client: import_table(client, provider, file, matching, only_check=check, page=page),
+        None,
+        IMPORT_TIMEOUT_SECONDS,
     )
     print_result(result, as_json, lambda data: "\n".join([*_format_preview(data), _format_outcome(data)]))
     if result["problems"] or (result["import"] and result["import"]["skipped"]):
@@ -93,15 +101,43 @@ def _format_preview(preview: Json) -> Iterator[str]:
         code = "(not matched)" if one["code"] is None else one["code"] + " (a guess)" * one["is_guess"]
         yield f"{one['field']}:{one['text']} = {code}, rows {one['rows']}"
     yield from preview["remarks"]
+    yield from _format_rows(preview)
     for label in ("warning", "problem"):
-        for one in preview[f"{label}s"]:
-            place = (one["sheet"], one["row"] and f"row {one['row']}", one["column"] and f"column {one['column']}")
-            texts = " ".join(filter(None, (f"{one['title']}.", one["detail"], one["fix"])))
-            yield f"{label}: {', '.join(filter(None, (*place, one['heading']))) or 'file'}: {texts}"
+        yield from _format_findings(label, preview[f"{label}s"])
+    yield from _format_questions(preview["questions"])
     yield from _format_needed_codes(preview)
     for one in preview["totals"]:
         yield "Total of {kind}: rows {rows} ({repeated} imported earlier), paid {paid}, due {due}".format_map(one)
     yield from map(_format_budget, preview["budgets"])
+
+
+def _format_rows(preview: Json) -> Iterator[str]:
+    for one in preview["rows"]:
+        place = " ".join(filter(None, (one["id"], one["sheet"], f"row {one['row']}", one["name"])))
+        yield f"{place}: {one['state']}, paid {one['paid'] or '?'}, due {one['due'] or '?'}"
+    if preview["pages"] > 1:
+        yield "Page {page} of {pages}. --check --page shows the others.".format_map(preview)
+
+
+def _format_findings(label: str, findings: list[Json]) -> Iterator[str]:
+    """Print a repeated finding once, with all its rows."""
+    from shared.tables.remarks import SkippedRows
+
+    groups: dict[tuple[str, ...], list[int]] = {}
+    for one in findings:
+        texts = " ".join(filter(None, (f"{one['title']}.", one["detail"], one["fix"])))
+        groups.setdefault((one["sheet"], one["column"], one["heading"], texts), []).append(one["row"])
+    for (sheet, column, heading, texts), numbers in groups.items():
+        rows = SkippedRows.from_numbers(sheet, sorted(set(filter(None, numbers)))).numbers
+        place = (sheet, rows and f"row {rows}", column and f"column {column}", heading)
+        yield f"{label}: {', '.join(filter(None, place)) or 'file'}: {texts}"
+
+
+def _format_questions(questions: list[Json]) -> Iterator[str]:
+    for one in (one for one in questions if one["is_open"]):
+        about = ", ".join(filter(None, (one["sheet"], one["topic"], one["heading"] or one["column"], *one["lines"])))
+        yield f"question: {about}: --answer {one['id']}={'|'.join(one['options'])}"
+        yield from ("  {id} row {rows}: {text}".format_map(text) for text in one["texts"] if text["is_open"])
 
 
 def _format_budget(charge: Json) -> str:

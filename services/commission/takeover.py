@@ -37,9 +37,13 @@ async def _take_over_benefit(work: UnitOfWork, case: Case, takeover: Takeover, g
     decided_at, rules = takeover.passed_at, case.procedure.gives
     year = case.calendar.to_local_date(decided_at).year
     assert rules
-    later_years = await list_later_budget_years(work, case, rules, gives, year)
+    if gives.schedule and rules.budget:
+        year = gives.first.year
+        by_payment_year = True
+    else:
+        by_payment_year = bool(await list_later_budget_years(work, case, rules, gives, year))
     budget_id = get_yearly_budget_stream_id(case, year)
-    entitlement = Entitlement(case.application, gives, decided_at, budget_id, by_payment_year=bool(later_years))
+    entitlement = Entitlement(case.application, gives, decided_at, budget_id, by_payment_year=by_payment_year)
     if paid_at := find_time_of_old_payment(case):
         entitlement.count_payments_before_takeover(grant.paid_months, takeover.by, paid_at)
     for stream, amount in entitlement.reservations.items():

@@ -54,6 +54,17 @@ def collect_form_answers(case: Case) -> dict[str, str]:
     return {path: text for path, text in answers.items() if text}
 
 
+def is_household_unknown(case: Case) -> bool:
+    """Return whether an imported case, or its successor, has a family that neither its row nor an official has given."""
+    registered = case.registered
+    if not ((registered.takeover or registered.anew_of) and case.procedure.form.household_rows):
+        return False
+    paths = (*registered.project.other, *(name.removeprefix("project.") for name in case.corrected_fields))
+    return not (
+        case.household or case.is_erased or any(path.partition(".")[0] == HOUSEHOLD_ROWS_CODE for path in paths)
+    )
+
+
 def is_past_last_decision(case: Case) -> bool:
     """Return whether the official has decided or, if no official decides, the commission. Nothing is corrected then."""
     steps = case.get_steps_of_kind("determine") or case.get_steps_of_kind("decide")
@@ -97,4 +108,6 @@ def create_case_calculator(
 ) -> Calculator:
     """`pending` are the answers that the running command is about to store."""
     answers = {**collect_case_answers(case, entered), **(pending or {})}
+    if is_household_unknown(case):
+        answers = {path: text for path, text in answers.items() if path.partition(".")[0] != HOUSEHOLD_ROWS_CODE}
     return Calculator(case.edition, answers, case.calendar.to_local_date(case.applied_at), decided, entered)

@@ -23,7 +23,7 @@ from shared.tables.headings import (
 )
 from shared.tables.remarks import IgnoredColumn, SkippedRows
 from shared.tables.rows import CellError, TableRowReader
-from shared.tables.sheets import MAX_REPORTED_TABLE_ERRORS, MAX_ROWS, TableRow, TableSheet, is_zip_file
+from shared.tables.sheets import LAST_ROW_NUMBER, MAX_REPORTED_TABLE_ERRORS, MAX_ROWS, TableRow, TableSheet, is_zip_file
 from shared.texts.languages import Language
 from shared.texts.texts import load_problem_texts, render_field_error_text, render_problem_text
 
@@ -123,6 +123,8 @@ def iter_row_batches(rows: Iterator[RowModelT], size: int) -> Iterator[list[RowM
 class TableChecker(Generic[RowModelT]):
     """Reads one file. A subclass can choose the sheets, and match their headings in its own way."""
 
+    reads_workbook_as_shown = False
+
     def __init__(
         self,
         table: TableDefinition,
@@ -134,7 +136,7 @@ class TableChecker(Generic[RowModelT]):
         self.ignored_columns: list[IgnoredColumn] = []
         self.skipped_rows: list[SkippedRows] = []
         self.sheet: str | None = None
-        self.rows = self.rows_seen = self.rows_expected = 0
+        self.rows = self.rows_seen = self.filled_rows = self.rows_expected = 0
 
     @property
     def result(self) -> TableValidationResult:
@@ -147,7 +149,10 @@ class TableChecker(Generic[RowModelT]):
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")  # openpyxl warns about features that are not needed here
             try:
-                sheets = workbook.read_sheets(file) if is_zip_file(file) else delimited.read_sheets(file, self.table)
+                if is_zip_file(file):
+                    sheets = workbook.read_sheets(file, as_shown=self.reads_workbook_as_shown)
+                else:
+                    sheets = delimited.read_sheets(file, self.table)
                 yield from self.iter_valid_rows(sheets)
             except refusals.TableImportError as refused:
                 self.problems.append(TableErrorWithLocation(self.sheet, None, refused.code(), refused.params))
@@ -180,7 +185,7 @@ class TableChecker(Generic[RowModelT]):
         """
         rows_above: list[TableRow] = []
         for row in sheet.rows:
-            self._count_row_and_report_progress()
+            self._count_row_and_report_progress(row)
             if row.is_blank or is_template_help_row(row, self.table):
                 continue
             for position, unclosed in lost_rows.find_unclosed_quotations(row):
@@ -219,7 +224,7 @@ class TableChecker(Generic[RowModelT]):
             self.record_table_error(sheet.name, merged, refusals.MergedCells())
         extra_positions, skipped_numbers = set[int](), list[int]()
         for line in map(filler.fill_row, sheet.rows):
-            self._count_row_and_report_progress()
+            self._count_row_and_report_progress(line)
             if line.is_blank:
                 continue
             row = TableRowReader(sheet.name, line, sheet_headings)
@@ -271,9 +276,10 @@ class TableChecker(Generic[RowModelT]):
         if len(self.problems) >= MAX_REPORTED_TABLE_ERRORS:
             raise refusals.TooManyTableErrors(problems=len(self.problems))
 
-    def _count_row_and_report_progress(self) -> None:
+    def _count_row_and_report_progress(self, row: TableRow) -> None:
         self.rows_seen += 1
-        if self.rows_seen > MAX_ROWS:
+        self.filled_rows += not row.is_blank
+        if self.filled_rows > MAX_ROWS or row.number > LAST_ROW_NUMBER:
             raise refusals.TooManyRows(rows=MAX_ROWS)
         if self.rows_seen % PROGRESS_INTERVAL_ROWS == 0:
             self.progress(self.rows_seen, max(self.rows_expected, self.rows_seen))

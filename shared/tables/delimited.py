@@ -1,5 +1,6 @@
 """Read a CSV table, detecting the encoding and separator that the spreadsheet program used."""
 
+import codecs
 import csv
 import re
 from collections.abc import Iterator
@@ -16,6 +17,7 @@ from shared.tables.refusals import (
     InvalidCsvQuoting,
     MixedTextEncodings,
     TableFileDamaged,
+    TextEndsInsideLetter,
     UnknownEncoding,
     UnsupportedTableFileFormat,
 )
@@ -46,7 +48,7 @@ _QUOTATION_PATTERN = re.compile(r'"(?:[^"]++|"")*+"')
 def read_sheets(file: Path, table: TableDefinition) -> Iterator[TableSheet]:
     """Yield the CSV file as a single sheet.
 
-    Raise UnsupportedTableFileFormat, UnknownEncoding, MixedTextEncodings or TableFileDamaged.
+    Raise UnsupportedTableFileFormat, UnknownEncoding, MixedTextEncodings, TextEndsInsideLetter or TableFileDamaged.
     """
     encoding = _detect_encoding(file)
     with file.open(encoding=encoding) as stream:
@@ -70,7 +72,20 @@ def _detect_encoding(file: Path) -> str:
             if encoding == KAZAKH_ENCODING and _looks_like_dos_text(file):
                 raise UnknownEncoding
             return encoding
+        if encoding.startswith("utf-8") and _is_utf8_up_to_last_letter(file):
+            raise TextEndsInsideLetter
     raise UnknownEncoding
+
+
+def _is_utf8_up_to_last_letter(file: Path) -> bool:
+    decoder = codecs.getincrementaldecoder("utf-8")()
+    with file.open("rb") as stream:
+        try:
+            while chunk := stream.read(_CHUNK_SIZE):
+                decoder.decode(chunk)
+        except UnicodeError:
+            return False
+    return _contains_some_utf8_text(file)
 
 
 def _looks_like_dos_text(file: Path) -> bool:

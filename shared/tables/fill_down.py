@@ -38,7 +38,8 @@ class DittoAndMergedCellFiller:
             cell, above = cells[position], self._above.get(position)
             if row.number <= self._merged_until_row[position]:
                 cells[position] = above
-            elif isinstance(cell, str) and means_same_as_above(cell):
+                continue
+            if isinstance(cell, str) and means_same_as_above(cell):
                 cells[position] = UnreadableCell(DittoMarkNotResolved) if is_blank(above) else above
             self._above[position] = None if row.contains_only_column_numbers else cells[position]
         self._merged_until_row |= self._last_row_by_top_cell.get(row.number, {})

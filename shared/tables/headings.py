@@ -42,6 +42,10 @@ class SheetHeadings:
     def required_codes(self) -> frozenset[str]:
         return frozenset(column.code for column in self.required_columns)
 
+    @cached_property
+    def codes(self) -> frozenset[str]:
+        return frozenset(column.code for column in self.columns.values())
+
     def missing_columns(self) -> list[ColumnDefinition]:
         """Return the required columns that the header row lacks."""
         return [column for column in self.required_columns if column not in self.columns.values()]

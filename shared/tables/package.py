@@ -81,6 +81,12 @@ def find_xlsx_internal_file_names(archive: WorkbookArchive, parse_part: XmlPartP
     )
 
 
+def find_comments_part(archive: WorkbookArchive, worksheet: str, parse_part: XmlPartParser) -> str | None:
+    """Excel also copies its threaded comments into this part."""
+    links = _read_links_between_xlsx_parts(archive, worksheet, parse_part)
+    return next((archive.find_zip_entry_name(link.target) for link in links if link.kind == "comments"), None)
+
+
 def _find_xlsx_internal_file_of_kind(
     archive: WorkbookArchive, relationships: list[_XlsxPartRelationship], kind: str, usual_name: str
 ) -> str | None:

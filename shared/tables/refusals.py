@@ -35,6 +35,10 @@ class MixedTextEncodings(TableImportError, code="two-encodings"):
     """Only part of the text is UTF-8, as when files with different encodings were concatenated."""
 
 
+class TextEndsInsideLetter(TableImportError):
+    """The UTF-8 text ends in the middle of a letter, so the rest of the file is missing."""
+
+
 class StrictXlsxFormatNotSupported(TableImportError, code="strict-workbook"):
     """The workbook is in the Strict Open XML format, which is not supported."""
 

@@ -1,6 +1,6 @@
 """The sheet and row types that the XLSX and CSV readers share, and the size limits of a table."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -8,6 +8,8 @@ from shared.tables.cells import CellValue, drop_zero_decimals
 from shared.tables.refusals import TableImportError
 
 MAX_ROWS = 200_000
+LAST_ROW_NUMBER = 1_048_576
+"""The last row that spreadsheet programs have. Empty rows count only towards this limit."""
 MAX_COLUMNS = 128
 MAX_REPORTED_TABLE_ERRORS = 10_000
 MAX_SHEET_NAME_LENGTH = 31
@@ -31,12 +33,14 @@ class TableRow(NamedTuple):
     - `cells`: the row's first `MAX_COLUMNS` cells.
     - `has_extra_columns`: true if the row has values beyond those cells.
     - `set_aside`: true if the row is hidden or has struck-through text.
+    - `has_saved_results`: true if a cell is the saved result of a formula.
     """
 
     number: int
     cells: tuple[CellValue | UnreadableCell, ...]
     has_extra_columns: bool = False
     set_aside: bool = False
+    has_saved_results: bool = False
 
     @property
     def is_blank(self) -> bool:
@@ -54,6 +58,7 @@ class TableSheet(NamedTuple):
 
     `length` is the estimated number of rows. `merged` holds the first `MAX_REPORTED_TABLE_ERRORS` merged ranges, such
     as `B7:B9`. `separator` is the one that a CSV file uses. The rows of a hidden sheet are not read.
+    `comments` has the comments of each row's cells, by the row's number.
     """
 
     name: str | None
@@ -62,6 +67,7 @@ class TableSheet(NamedTuple):
     merged: tuple[str, ...] = ()
     separator: str = ""
     is_hidden: bool = False
+    comments: Mapping[int, Sequence[str]] = {}
 
 
 def build_row(number: int, cells: Sequence[CellValue | UnreadableCell]) -> TableRow:

@@ -2,12 +2,14 @@
 
 import re
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 from typing import IO, Any
 from xml.etree.ElementTree import Element, iterparse
 
 from openpyxl.reader.workbook import WorkbookParser
 from openpyxl.styles.stylesheet import Stylesheet
+from openpyxl.utils.cell import coordinate_to_tuple
 from openpyxl.worksheet._reader import WorkSheetParser
 from openpyxl.xml.constants import SHEET_MAIN_NS
 
@@ -18,7 +20,8 @@ from shared.tables.archive import (
     validate_workbook_archive,
 )
 from shared.tables.cells import CellValue
-from shared.tables.package import WorkbookArchive, XlsxInternalFileNames
+from shared.tables.headings import MAX_ROWS_TO_SEARCH_FOR_HEADER
+from shared.tables.package import WorkbookArchive, XlsxInternalFileNames, find_comments_part
 from shared.tables.refusals import ErrorInCell, FormulaInCell, TableFileDamaged
 from shared.tables.sheets import MAX_SHEET_NAME_LENGTH, TableRow, TableSheet, UnreadableCell, build_row
 
@@ -30,8 +33,11 @@ _ParsedCell = dict[str, Any]
 """A cell as openpyxl's parser returns it: its `column`, `value`, `data_type` and `style_id`."""
 
 
-def read_sheets(file: Path) -> Iterator[TableSheet]:
-    """Yield each sheet. Raise UnsupportedTableFileFormat, UnsafeWorkbook or TableFileDamaged."""
+def read_sheets(file: Path, *, as_shown: bool = False) -> Iterator[TableSheet]:
+    """Yield each sheet. `as_shown` adds the comments, and replaces formulas with their saved results.
+
+    Raise UnsupportedTableFileFormat, UnsafeWorkbook or TableFileDamaged.
+    """
     with report_errors_as_damaged_file():
         archive = WorkbookArchive(file)
     with archive:
@@ -40,9 +46,9 @@ def read_sheets(file: Path) -> Iterator[TableSheet]:
             reader = _WorkbookReader(archive, parts)
         for name, part in reader.visible_sheets:
             layout = scan_sheet_layout(file, part)
-            yield TableSheet(
-                name[:MAX_SHEET_NAME_LENGTH], reader.iter_rows(part, layout.hidden), layout.rows, layout.merged
-            )
+            rows = reader.iter_rows(part, layout.hidden, as_shown=as_shown)
+            comments = _read_comments(archive, part) if as_shown else {}
+            yield TableSheet(name[:MAX_SHEET_NAME_LENGTH], rows, layout.rows, layout.merged, comments=comments)
         for name in reader.hidden_sheet_names:
             yield TableSheet(name[:MAX_SHEET_NAME_LENGTH], iter(()), 0, is_hidden=True)
 
@@ -77,23 +83,51 @@ class _WorkbookReader:
             if struck_fonts := {index for index, font in enumerate(styles.fonts) if font.strike}:
                 self._is_struck_by_style = [style.fontId in struck_fonts for style in styles.cell_styles]
 
-    def iter_rows(self, part: str, hidden: frozenset[int]) -> Iterator[TableRow]:
-        """Yield a sheet's rows, including the empty ones that the file leaves out."""
+    def iter_rows(self, part: str, hidden: frozenset[int], *, as_shown: bool) -> Iterator[TableRow]:
+        """Yield a sheet's rows. Well below the headings, one empty row stands for all that the file leaves out in a run."""
         last_number = 0
         with report_errors_as_damaged_file(), self._archive.open(part) as stream:
             parser: Any = WorkSheetParser(stream, self._strings, **self._date_options)
             for element in _iter_xml_elements(stream, "row"):
+                has_results = as_shown and _drop_formulas_with_results(element)
                 number, cells = _parse_row(parser, element)
                 if number <= last_number:
                     raise TableFileDamaged
-                yield from (TableRow(missing, ()) for missing in range(last_number + 1, number))
+                end_of_gap = min(number, max(last_number + 2, 2 * MAX_ROWS_TO_SEARCH_FOR_HEADER))
+                yield from (TableRow(missing, ()) for missing in range(last_number + 1, end_of_gap))
                 last_number, row = number, build_row(number, _arrange_cell_values_by_column(cells))
+                if has_results:
+                    row = row._replace(has_saved_results=True)
                 yield row._replace(set_aside=True) if number in hidden or self._has_struck_through_cell(cells) else row
 
     def _has_struck_through_cell(self, cells: list[_ParsedCell]) -> bool:
         return bool(self._is_struck_by_style) and any(
             cell["value"] is not None and self._is_struck_by_style[cell["style_id"]] for cell in cells
         )
+
+
+def _read_comments(archive: WorkbookArchive, worksheet: str) -> dict[int, list[str]]:
+    comments: dict[int, list[str]] = {}
+    with report_errors_as_damaged_file():
+        if part := find_comments_part(archive, worksheet, partial(parse_xml_part, archive)):
+            with archive.open(part) as stream:
+                for comment in _iter_xml_elements(stream, "comment"):
+                    row, _ = coordinate_to_tuple(comment.attrib["ref"].partition(":")[0])
+                    texts = map(_read_plain_cell_text, comment.findall(_NAMESPACE + "text"))
+                    comments.setdefault(row, []).extend(filter(str.strip, texts))
+    return comments
+
+
+def _drop_formulas_with_results(row: Element) -> bool:
+    """Return whether there were any. An empty result counts only if it is marked as a text."""
+    has_results = False
+    for cell in row:
+        if (formula := cell.find(_NAMESPACE + "f")) is not None:
+            result = cell.findtext(_NAMESPACE + "v")
+            if result or (result == "" and cell.get("t") == "str"):
+                cell.remove(formula)
+                has_results = True
+    return has_results
 
 
 def _iter_xml_elements(stream: IO[bytes], name: str) -> Iterator[Element]:
@@ -106,7 +140,7 @@ def _iter_xml_elements(stream: IO[bytes], name: str) -> Iterator[Element]:
 
 
 def _parse_row(parser: Any, row: Element) -> tuple[int, list[_ParsedCell]]:
-    """Return a row's number and cells. Formulas are not replaced by their cached results, so that they can be detected.
+    """Return a row's number and cells. A formula stays a formula, so that it can be refused.
 
     Inline text is first turned into plain text, because openpyxl reads it slowly.
     """

@@ -8,7 +8,10 @@ from typer.testing import CliRunner, Result
 from reglament.client import moving_in as client
 from reglament.operate import moving_in
 
-PREVIEW = {name: [] for name in ("sheets", "values", "remarks", "warnings", "problems", "totals")} | {
+PREVIEW = {
+    name: [] for name in ("sheets", "values", "remarks", "warnings", "problems", "totals", "rows", "questions")
+} | {
+    "pages": 1,
     "budgets": [{"year": 2026, "sum": "700.00", "available": "500.00"}],
     "new": 1,
     "import": None,
@@ -61,3 +64,15 @@ def test_overdraft_is_a_warning() -> None:
     assert "warning: the new rows take 700.00 from the budget for 2026, which is then overdrawn by 200.00" in (
         run_import().output
     )
+
+
+def test_answers_enter_the_matching(sent: list[object]) -> None:
+    run_import("--answer", "3f2a=ended")
+    assert sent == [{"sheets": {}, "values": {}, "answers": {"3f2a": "ended"}}]
+
+
+@pytest.mark.usefixtures("sent")
+def test_repeated_problem_is_printed_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    problem = {"sheet": "", "column": "E", "heading": "Sum", "code": "", "title": "Empty", "detail": None, "fix": None}
+    monkeypatch.setitem(PREVIEW, "problems", [problem | {"row": row} for row in (2, 3, 4, 9)])
+    assert "problem: row 2–4, 9, column E, Sum: Empty." in run_import().output

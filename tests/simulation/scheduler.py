@@ -255,7 +255,7 @@ class Scheduler:
         elif kind != "list":
             enter |= {"applicant.kind": "legal-entity", "project.amount": choose(SUMS[2:])}
         name = ascii_uppercase[count]
-        if kind not in ("list", "calculated", "innovation") and self.takeovers.random() < TAKEOVER_CHANCE:
+        if kind not in ("list", "innovation") and self.takeovers.random() < TAKEOVER_CHANCE:
             row = choose_row(kind, enter["applicant.number"], self.takeovers)
             rejection = {"is_rejected": True} if self.takeovers.random() < 0.1 else {}
             return Move("take-over", enter=row | rejection, name=name, lag=self.takeovers.choice((0, self.seed + 1)))

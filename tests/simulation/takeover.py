@@ -15,6 +15,9 @@ FILE = {"name": "old.xlsx", "digest": "ab" * 32}
 def choose_row(kind: str, number: str, random: Random) -> Json:
     """Return a row of this kind of procedure, in which people, accounts and days have their names in a history."""
     row = {"of": kind, "number": number} | random.choice(({"iban": "account-7"}, {"cash": True}, {}))
+    if kind == "calculated":
+        stated = {"kind": "benefit", "benefit": "assistance", "sum": random.choice(("20000", "58400"))}
+        return row | stated | {"decided_on": "2026-10-14", "paid_through": random.choice((None, "2026-10-01"))}
     if random.random() < 0.35:
         steps = list_reachable_steps(build_edition(kind).edition.procedure)
         return row | build_running_case(kind, random.choice(steps).code)

@@ -36,6 +36,7 @@ BENEFIT = PERSON | {
 HELP = PERSON | {"kind": "help", "benefit": "hardship", "decided_on": "2026-05-12", "sum": "86500"}
 CONTRACT = PERSON | {"of": "grant", "number": "firm-1", "kind": "contract", "decided_on": "2026-06-01"}
 CONTRACT |= {"sum": "600000", "paid": "200000"}
+ASSISTANCE = BENEFIT | {"of": "calculated", "benefit": "assistance", "decided_on": "2026-10-14", "sum": "58400"}
 SPENDING = {"of": "direct", "kind": "spending", "spent_on": "2026-04-01", "sum": "1000000"}
 REACHABLE_STEPS = [
     f"{kind} {step.code}"
@@ -179,11 +180,70 @@ async def test_check_lists_every_problem_and_stores_nothing(office: Office) -> N
     assert len(office.system.network.published) == stored
 
 
-async def test_calculated_benefit_cannot_be_imported(office: Office) -> None:
-    [benefit] = build_edition("calculated").edition.procedure.gives.what
-    calculated = {"of": "calculated", "benefit": benefit.code}
-    preview = await check(await start(office), BENEFIT | calculated, HELP | calculated | {"number": "person-2"})
-    assert [problem["code"] for problem in preview["problems"]] == ["calculated-benefit-cannot-be-taken-over"] * 2
+async def test_calculated_benefit_takes_its_stated_sum_from_each_months_year(office: Office) -> None:
+    """The simulated act pays from October to January."""
+    preview = await check(await start(office), ASSISTANCE)
+    assert (preview["totals"][0]["paid"], preview["totals"][0]["due"]) == ("116800.00", "116800.00")
+    assert preview["budgets"] == [{"year": 2026, "sum": "175200.00"}, {"year": 2027, "sum": "58400.00"}]
+    history = await play(
+        office, take_over(ASSISTANCE), Move("wait", enter={"days": 30}), Move("draw-pay-list", at="payments")
+    )
+    assert [transfer.sum for transfer in history.player.bank.transfers] == [58400]
+    assert await read_statement(office) == {"committed": 175200, "sent": 175200}
+
+
+async def test_imported_assistance_bars_a_second_grant_for_its_months(office: Office) -> None:
+    register = Move("register", at="counter calculated", enter={"applicant.number": "person-1"}, name="B")
+    moves = register, Move("file-report", at="expertise B")
+    world = await start(office, take_over(ASSISTANCE | {"decided_on": "2026-11-01"}), *moves)
+    path = f"{COMMISSION}/determinations/{world.cases['B'].id}/grant"
+    refused = await office.send(office.tokens["official"], "POST", path, json={"what": "assistance"})
+    assert refused.json()["code"] == "given-already"
+
+
+async def test_undoing_a_reduction_brings_the_imported_sum_back(office: Office) -> None:
+    await play(
+        office,
+        take_over(ASSISTANCE),
+        Move("recalculate-benefit", at="commission A", enter={"replace_stated": True, "announce": True}),
+        Move("waive-hearing", by="applicant", at="intake A"),
+        Move("recalculate-benefit", at="commission A", enter={"replace_stated": True, "announce": False}),
+        Move("complain", by="applicant", at="intake A", enter={"about": "reduction"}),
+        Move("satisfy-complaint", at="intake A"),
+        Move("undo-reduction", at="commission A"),
+    )
+    assert await read_statement(office) == {"committed": 175200, "sent": 116800, "due": 58400}
+
+
+async def test_recalculation_adds_no_month_after_the_imported_end(office: Office) -> None:
+    """One person without an income gets the poverty line of 37,060, for October and November only."""
+    world = await start(office)
+    path = await import_rows(office, world.resolve(ASSISTANCE | {"sum": "20000", "last_month": "2026-11-01"}))
+    await office.system.settle()
+    [row] = (await office.find("official", path))["items"]
+    answers = {"household.1.born": "1990-05-14", "household.1.income": "0", "conditional": "false"}
+    body = {"since": "2026-10-01", "answers": answers, "reasons": "No income", "replace_stated": True}
+    await office.command("official", f"{COMMISSION}/determinations/{row['record']}/recalculations", body)
+    await office.system.settle()
+    assert (await read_statement(office))["committed"] == 2 * 37060
+
+
+async def test_family_is_unknown_until_a_clerk_enters_it(office: Office) -> None:
+    """200,000 a quarter is above the poverty line for one person."""
+    row = PERSON | {"of": "calculated"} | build_running_case("calculated", "income")
+    world = await start(
+        office, take_over(row), Move("file-report", at="expertise A", enter={"answers.income": "200000"})
+    )
+    case = world.cases["A"].id
+    [advice] = await office.find("official", f"{COMMISSION}/applications/{case}/calculations")
+    assert advice["outcome"] == "incomplete"
+    assert "Enter the family" in (await office.open_page("official", f"/cases/{case}")).text
+    alone = {"project": {"household.1.born": "1990-05-14"}, "reason": "She lives alone"}
+    await office.command("official", f"{INTAKE}/applications/{case}/corrections", alone)
+    await office.system.settle()
+    [advice] = await office.find("official", f"{COMMISSION}/applications/{case}/calculations")
+    assert advice["outcome"] == "refuse"
+    assert "Enter the family" not in (await office.open_page("official", f"/cases/{case}")).text
 
 
 async def test_contracts_page_offers_to_order_the_rest_and_shows_no_empty_payment(office: Office) -> None:
@@ -363,7 +423,7 @@ async def test_four_eyes_needs_a_second_official_whom_no_row_names(office: Offic
 
 @pytest.mark.parametrize(
     "row",
-    variations([BENEFIT, CONTRACT, PERSON | build_running_case("direct", "determine")], always=[BENEFIT]),
+    variations([BENEFIT, CONTRACT, ASSISTANCE, PERSON | build_running_case("direct", "determine")], always=[BENEFIT]),
     ids=lambda r: r["kind"],
 )
 async def test_reversed_row_can_be_imported_again(office: Office, row: Json) -> None:
@@ -477,7 +537,7 @@ async def test_running_case_can_be_finished(office: Office, place: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "row", variations([BENEFIT | {"sum": "4325"}, CONTRACT], always=[CONTRACT]), ids=lambda row: row["kind"]
+    "row", variations([BENEFIT | {"sum": "4325"}, CONTRACT, ASSISTANCE], always=[CONTRACT]), ids=lambda row: row["kind"]
 )
 async def test_complaint_leads_to_a_successor_that_pays_only_the_rest(office: Office, row: Json) -> None:
     complaint = Move("complain", by="applicant", at="intake A"), Move("satisfy-complaint", at="intake A")

@@ -395,6 +395,9 @@ class ApplicationStateResponse(BaseModel):
     applicant: ApplicantSummaryResponse
     unit: str | None = Field(description="The settlement whose offices handle the case")
     household: list[str | None] = Field(description="Names of household members; null for an erased person")
+    needs_household: bool = Field(
+        False, description="The case was imported without its family, which a clerk must enter"
+    )
     payment: PaymentDetailsResponse | None = Field(description="How the applicant is to be paid, if they said so")
     representative: ApplicantRepresentativeResponse | None
     project: dict[str, str | None] = Field(

@@ -27,6 +27,7 @@ from services.notification.deadline.domain import is_step_escalated
 from shared.calendar.reason import DeadlineReason
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.annulment import is_annulled
+from shared.case.answers import is_household_unknown, is_past_last_decision
 from shared.case.award import get_granted_sum_if_applicant_notified
 from shared.case.case import Case, decode_deadline_reasons, encode_deadline_reasons
 from shared.case.corrections import find_unanswered_correction_request
@@ -164,6 +165,7 @@ def _build_applicant_fields(case: Case) -> JsonObject:
         "applicant": {"kind": applicant.kind, "name": case.corrected_fields.get("applicant.name", applicant.name.text)},
         "unit": registered.unit and build_display_name_placeholder("unit", registered.unit),
         "household": [relative.name.text for relative in case.household],
+        **({"needs_household": True} if is_household_unknown(case) and not is_past_last_decision(case) else {}),
     }
 
 

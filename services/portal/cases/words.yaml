@@ -74,6 +74,8 @@ undo-takeover: {kk: "Кестеден қате көшірілген", ru: "Не�
 takeover-on: {kk: "Іс көшірілген күн: {0}", ru: "Дело перенесено {0}", en: "Taken over on {0}"}
 takeover-file: {kk: "Файл: «{0}», {1}-жол", ru: "Файл «{0}», строка {1}", en: "File “{0}”, row {1}"}
 takeover-old-number: {kk: "Бұрынғы нөмірі: {0}", ru: "Прежний номер: {0}", en: "Old number: {0}"}
+takeover-no-household: {kk: "Кестеде отбасы құрамы болмаған. Кеңсе оны енгізгенше, көмек есептелмейді.", ru: "Состава семьи в таблице не было. Пока канцелярия его не внесёт, помощь не рассчитывается.", en: "The table did not list the family. Nothing is calculated until a clerk enters it."}
+takeover-enter-household: {kk: "Отбасын енгізу", ru: "Внести семью", en: "Enter the family"}
 takeover-no-receipt: {kk: "Кестеде қабылданған күн болмаған, сондықтан ол шамамен көрсетілген.", ru: "Даты приёма в таблице не было, поэтому она указана приблизительно.", en: "The table gave no day of receipt, so the one shown is approximate."}
 takeover-decided: {kk: "Шешім немесе шарт күні: {0}", ru: "Дата решения или договора: {0}", en: "Day of the decision or contract: {0}"}
 takeover-decision-number: {kk: "Нөмірі: {0}", ru: "Номер: {0}", en: "Number: {0}"}

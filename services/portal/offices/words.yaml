@@ -590,7 +590,6 @@ import-warnings: {kk: "Ескертулер", ru: "Предупреждения"
 import-unread: {kk: "Не оқылмады", ru: "Что не прочитано", en: "What was not read"}
 import-totals: {kk: "Қорытындылар", ru: "Итоги", en: "Totals"}
 import-totals-how: {kk: "Оларды бұрынғы есеппен салыстырыңыз.", ru: "Сверьте их с прежним учётом.", en: "Compare them with your old books."}
-import-totals-partial: {kk: "Қатесі бар жолдар есептелмеген.", ru: "Строки с ошибками не учтены.", en: "Rows with problems are not counted."}
 import-repeated: {kk: "Оның ішінде бұрын көшірілгені: {0}", ru: "Из них перенесено ранее: {0}", en: "Of these, imported earlier: {0}"}
 import-kind-case: {kk: "Қаралып жатқан істер", ru: "Дела в работе", en: "Running cases"}
 import-kind-benefit: {kk: "Тағайындалған көмек", ru: "Назначенная помощь", en: "Running benefits"}
@@ -601,10 +600,47 @@ import-matching: {kk: "Бағандар мен мәндерді сәйкесте
 import-sheet: {kk: "«{0}» парағы", ru: "Лист «{0}»", en: "Sheet “{0}”"}
 import-rows: {kk: "жол {0}", ru: "стр. {0}", en: "row {0}"}
 import-column: {kk: "{0} бағаны", ru: "столбец {0}", en: "column {0}"}
-import-columns: {kk: "Бағандар", ru: "Столбцы", en: "Columns"}
 import-row-count: {kk: "Жолдар: {0}.", ru: "Строк: {0}.", en: "Rows: {0}."}
 import-column-sum: {kk: "Сомалар бағаны бойынша: {0}", ru: "По столбцу сумм: {0}", en: "Column of sums: {0}"}
-import-guess: {kk: "Ұқсастығы бойынша таңдалды, тексеріңіз.", ru: "Выбрано по сходству, проверьте.", en: "This is a guess. Check it."}
+import-totals-partial: {kk: "Қорытындылар алдын ала: олар жауаптар мен түзетулерден кейін өзгереді.", ru: "Итоги предварительные: они изменятся после ответов и исправлений.", en: "The totals are provisional until every question is answered and every problem is mended."}
+import-guess: {kk: "Бұл «{0}» ма?", ru: "Это «{0}»?", en: "Is it “{0}”?"}
+import-guess-confirmed: {kk: "Иә: {0}", ru: "Да: {0}", en: "Yes: {0}"}
+import-has-questions: {kk: "Жауапсыз сұрақтар: {0}.", ru: "Вопросов без ответа: {0}.", en: "Unanswered questions: {0}."}
+import-questions: {kk: "Сұрақтар", ru: "Вопросы", en: "Questions"}
+import-questions-how: {kk: "Бұл жазулар нені білдіретінін көрсетіңіз: бүкіл бағанға немесе әр мәтінге бөлек. Төлем аяқталса, төленгені есепте қалады, бірақ енді ештеңе төленбейді. Көшірілмеген жолдың төленген сомасы да есепке кірмейді.", ru: "Укажите, что значат эти записи: сразу для столбца или для каждого текста. Если выплаты закончились, выплаченное остаётся в учёте, но больше ничего не платится. Если строку не переносить, в учёт не попадёт и выплаченное по ней.", en: "Say what these entries mean, for a whole column or text by text. If payments have ended, what was paid stays in the books and nothing more is due. A row that is left out loses its paid money too."}
+import-topic-titles: {kk: "Кестенің үстіндегі және астындағы мәтін", ru: "Текст над таблицей и под ней", en: "Text above and below the table"}
+import-topic-subtitle: {kk: "Ішкі тақырып", ru: "Подзаголовок", en: "Subtitle"}
+import-topic-column: {kk: "Тақырыпсыз баған", ru: "Столбец без заголовка", en: "Column without a heading"}
+import-topic-comment: {kk: "Ұяшыққа түсініктеме", ru: "Комментарий к ячейке", en: "Cell comment"}
+import-topic-set-aside: {kk: "Жол жасырылған немесе сызылған", ru: "Строка скрыта или зачёркнута", en: "Hidden or struck through"}
+import-topic-payment: {kk: "Төленген күні жоқ", ru: "Нет даты выплаты", en: "No day of payment"}
+import-topic-spending: {kk: "Алушысыз сомалар: бұл басқа жолдарда жоқ шығыстар ма?", ru: "Суммы без получателей: это расходы, которых нет в других строках?", en: "Sums without people: is this spending that no other row holds?"}
+import-answer-no-bearing: {kk: "Төлемге әсер етпейді", ru: "На выплаты не влияет", en: "No bearing on payments"}
+import-answer-paid: {kk: "Төленген", ru: "Уже выплачено", en: "Already paid"}
+import-answer-unpaid: {kk: "Біржолғы көмек әлі төленбеген", ru: "Разовая помощь ещё не выплачена", en: "The one-time help is still due"}
+import-answer-ended: {kk: "Төлем аяқталды", ru: "Выплаты закончились", en: "Payments have ended"}
+import-answer-paid-only: {kk: "Тек төленгені, шығыс ретінде", ru: "Только выплаченное, как расход", en: "Only what was paid, as a spending"}
+import-answer-leave-out: {kk: "Төленгенімен қоса көшірмеу", ru: "Не переносить, даже выплаченное", en: "Leave out, with what was paid"}
+import-by-text: {kk: "Бәріне бір жауап…", ru: "Один ответ для всех…", en: "One answer for all…"}
+import-texts: {kk: "Жеке жауап беру: {0} / {1}", ru: "Ответить по отдельности: {0} из {1}", en: "Answer one by one: {0} of {1}"}
+import-read-as: {kk: "Бағанды былай оқу", ru: "Читать столбец как", en: "Read the column as"}
+import-stake: {kk: "төленгені {0}, төленетіні {1}", ru: "выплачено {0}, к выплате {1}", en: "paid {0}, due {1}"}
+import-who: {kk: "Жол және алушы", ru: "Строка и получатель", en: "Row and recipient"}
+import-unread-text: {kk: "Оқылмаған мәтін", ru: "Непрочитанный текст", en: "Text that was not read"}
+import-paid-before: {kk: "Бұрын төленгені", ru: "Выплачено ранее", en: "Paid earlier"}
+import-due: {kk: "Төленетіні", ru: "К выплате", en: "Still to pay"}
+import-total: {kk: "Барлығы", ru: "Всего", en: "Total"}
+import-row-answer: {kk: "Осы жолға жауап", ru: "Ответ для строки", en: "Answer for this row"}
+import-open-page: {kk: "Бетті ашу", ru: "Открыть страницу", en: "Open the page"}
+import-show-all: {kk: "Барлығы", ru: "Все", en: "All"}
+import-show-due: {kk: "Төленетіндер", ru: "Кому заплатят", en: "To be paid"}
+import-show-question: {kk: "Жауап күтуде", ru: "Ждут ответа", en: "Awaiting an answer"}
+import-show-problem: {kk: "Қатесі барлар", ru: "С ошибками", en: "With problems"}
+import-show-left-out: {kk: "Көшірілмейтіндер", ru: "Не переносятся", en: "Left out"}
+import-state-question: {kk: "Жауап күтуде", ru: "Ждёт ответа", en: "Awaits an answer"}
+import-state-problem: {kk: "Қате", ru: "Ошибка", en: "Problem"}
+import-state-repeated: {kk: "Бұрын көшірілген", ru: "Перенесена ранее", en: "Imported earlier"}
+import-state-left-out: {kk: "Көшірілмейді", ru: "Не переносится", en: "Left out"}
 import-as-empty: {kk: "Бос деп санау", ru: "Считать пустым", en: "Read as empty"}
 import-leave-rows: {kk: "Бұл жолдарды көшірмеу", ru: "Не переносить эти строки", en: "Leave these rows out"}
 import-read: {kk: "Оқу", ru: "Читать", en: "Read"}

@@ -13,7 +13,9 @@ from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.intake import Relative
 from shared.contracts.people import ListRecalculated
 from shared.contracts.recalculations import BenefitRecalculated
+from shared.contracts.takeover import BenefitTakenOver
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
+from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 from shared.texts.languages import Language
 from shared.texts.texts import format_month
 
@@ -57,12 +59,41 @@ def list_calculations_in_force(case: Case) -> dict[date, Calculation]:
     """
     decision = case.get_latest_event(ApplicationDetermined)
     in_force = {date.min: decision.calculation} if decision and decision.calculation else {}
+    if isinstance(decision, BenefitTakenOver) and decision.gives and decision.gives.schedule:
+        in_force[date.min] = _build_calculation_without_answers(case, decision, decision.gives)
     for change in filter(is_recalculation_by_official, list_recalculations(case)):
         if change.calculation and change.since:
             in_force[change.since] = change.calculation
     if (start := find_late_start(case)) and any(date.min < since < start for since in in_force):
         in_force.setdefault(start, in_force[date.min])
     return dict(sorted(in_force.items()))
+
+
+def _build_calculation_without_answers(case: Case, decision: BenefitTakenOver, gives: Giving) -> Calculation:
+    """An imported benefit was calculated elsewhere. A recalculation still needs its days."""
+    received = case.calendar.to_local_date(case.applied_at)
+    has_rows = case.household and case.procedure.form.household_rows
+    return Calculation(
+        received=max(received, gives.first) if gives.every else received,
+        decided=case.calendar.to_local_date(decision.happened_at),
+        starts_on=gives.first,
+        what=gives.what,
+        outcome="incomplete",
+        answers={HOUSEHOLD_ROWS_CODE: str(len(case.household) + 1)} if has_rows else {},
+    )
+
+
+def find_last_imported_month(case: Case) -> date | None:
+    """Return the month with which an imported calculated benefit ends, whatever its act would allow."""
+    decision = case.get_latest_event(ApplicationDetermined)
+    schedule = decision.gives.schedule if isinstance(decision, BenefitTakenOver) and decision.gives else None
+    return schedule[-1].month if schedule else None
+
+
+def has_imported_sum(case: Case, month: date) -> bool:
+    """Return whether the month's sum is still that of the office's table, and so rests on no answers."""
+    is_recalculated = any(date.min < since <= month for since in list_calculations_in_force(case))
+    return find_last_imported_month(case) is not None and not is_recalculated
 
 
 def find_late_start(case: Case) -> date | None:

@@ -51,7 +51,7 @@ problems:
     detail: {kk: "Мүмкін қадамдар: {steps}.", ru: "Возможные шаги: {steps}.", en: "The possible steps are: {steps}."}
     fix: {kk: "Алдыңғы қадамды көрсетіңіз немесе істі қағазда аяқтап, тағайындалған көмек не шарт ретінде көшіріңіз.", ru: "Укажите более ранний шаг или завершите дело на бумаге и перенесите его как назначенную помощь или договор.", en: "Name an earlier step, or finish the case on paper and import it as a benefit or a contract."}
   calculated-benefit-cannot-be-taken-over:
-    title: {kk: "Бұл көмек өтініштегі жауаптар бойынша есептеледі, сондықтан оны көшіру мүмкін емес", ru: "Эта помощь рассчитывается по ответам заявления, поэтому перенести её нельзя", en: "This benefit is calculated from an application's answers, so it cannot be imported"}
+    title: {kk: "Бұл көмек әр нысан үшін бір рет төленеді, ал жолда олар аталмаған", ru: "Эта помощь выплачивается один раз за каждый объект, а в строке они не названы", en: "This benefit is paid once for each item, and a row does not name the items"}
     fix: {kk: "Оны бұрынғы тәртіппен төлеп бітіріңіз, ал келесі өтінішті осында тіркеңіз.", ru: "Выплатите её до конца прежним порядком, а следующее заявление зарегистрируйте здесь.", en: "Finish paying it the old way, and register the next application here."}
   benefit-cannot-be-taken-over:
     title: {kk: "Бұл қызметте мұндай ақшалай көмек жоқ", ru: "В этой услуге нет такой денежной помощи", en: "The service has no such benefit in money"}
@@ -82,7 +82,7 @@ problems:
   row-repeats-row:
     title: {kk: "Жол қайталанады", ru: "Строка повторяется", en: "The row repeats another"}
     detail: {kk: "{row}-жолда дәл осы нөмір, іс, көмек немесе шығыс бар.", ru: "В строке {row} тот же номер, то же дело, та же помощь или тот же расход.", en: "Row {row} has the same number, case, benefit or spending."}
-    fix: {kk: "Артық жолды алып тастаңыз немесе оны түзетіңіз.", ru: "Уберите лишнюю строку или исправьте её.", en: "Remove one of the rows, or correct it."}
+    fix: {kk: "Жолды түзетіңіз, ал қайталанса, көшірмеңіз. Ақша екеуі бойынша да төленсе, мысалы екі балаға, оның төленген сомасын шығыс ретінде көшіріңіз.", ru: "Исправьте строку, а повтор не переносите. Если платили по обеим, например на двоих детей, перенесите выплаченное по ней как расход.", en: "Correct the row, or leave a duplicate out. If both were paid, as for two children, import what this one paid as a spending."}
   row-differs-from-imported:
     title: {kk: "Бұл жол бұрын басқа деректермен көшірілген", ru: "Эта строка уже перенесена с другими данными", en: "This row was imported with other values"}
     detail: {kk: "Ол {number} ісіне айналды.", ru: "Она стала делом {number}.", en: "It became case {number}."}
@@ -121,7 +121,7 @@ problems:
     fix: {kk: "Күндерді және төленген соңғы айды тексеріңіз.", ru: "Проверьте даты и последний выплаченный месяц.", en: "Check the dates and the last paid month."}
   row-resembles-another:
     title: {kk: "Осы қызмет бойынша басқа өтініш немесе шарт бар", ru: "По этой услуге уже есть другое заявление или договор", en: "The applicant has another application or contract of this service"}
-    fix: {kk: "Бұл күні түзетілген сол іс болса, бұрынғы жолды алып тастаңыз немесе оның көшірілуін болдырмаңыз.", ru: "Если это то же дело с исправленной датой, уберите прежнюю строку или отмените её перенос.", en: "If it is the same one with a corrected date, remove or reverse the earlier row."}
+    fix: {kk: "Бұл күні түзетілген сол іс болса, бұрынғы жолды алып тастаңыз немесе оның көшірілуін болдырмаңыз. Оның төленген және төленетін сомалары есептен шығады.", ru: "Если это то же дело с исправленной датой, уберите прежнюю строку или отмените её перенос. Её выплаченная сумма и остаток уйдут из учёта.", en: "If it is the same one with a corrected date, remove or reverse the earlier row. What it states as paid and due then leaves the books."}
   spending-names-person:
     title: {kk: "Шығыс жолында ЖСН бар", ru: "В строке расхода указан ИИН", en: "A spending's row holds an IIN"}
     fix: {kk: "Адамға берілген көмекті ЖСН және аты-жөні бағандарымен көшіріңіз немесе ЖСН-ді алып тастаңыз.", ru: "Помощь человеку переносите со столбцами ИИН и ФИО или уберите ИИН.", en: "Import help to a person with columns for the IIN and the name, or remove the IIN."}
@@ -134,3 +134,12 @@ problems:
   row-name-differs:
     title: {kk: "Бұл ЖСН немесе БСН басқа атпен белгілі", ru: "Этот ИИН или БИН известен под другим именем", en: "This IIN or BIN is known under another name"}
     fix: {kk: "Нөмірді құжатпен салыстырыңыз.", ru: "Сверьте номер с документом.", en: "Compare the number with the person's document."}
+  row-needs-last-month:
+    title: {kk: "Соңғы ай көрсетілмеген", ru: "Не указан последний месяц", en: "The last month is missing"}
+    fix: {kk: "Оны шешімнен алып жазыңыз: акт бойынша анықтау мүмкін емес.", ru: "Впишите его из решения: по акту его определить нельзя.", en: "Enter it from the decision. The act alone does not give it."}
+  row-has-no-household:
+    title: {kk: "Отбасы құрамы белгісіз", ru: "Состав семьи неизвестен", en: "The family is unknown"}
+    fix: {kk: "«Отбасы мүшелері» бағанын қосыңыз немесе отбасын кейін істе енгізіңіз. Оған дейін ештеңе есептелмейді, ал қайталап тағайындау тек өтініш беруші бойынша тексеріледі.", ru: "Добавьте столбец «Члены семьи» или внесите семью позже в деле. До этого ничего не рассчитывается, а повторное назначение проверяется только по заявителю.", en: "Add the column “Household”, or enter the family in the case later. Until then nothing is calculated, and only the applicant is checked for a second grant."}
+  row-counts-as-one-person:
+    title: {kk: "Табыс бір адамға есептеледі", ru: "Доход будет рассчитан на одного человека", en: "The income will be worked out for one person"}
+    fix: {kk: "Өтініш беруші жалғыз тұрмаса, «Отбасы мүшелері» бағанын қазір толтырыңыз: бұл қызметте оларды кейін қосу мүмкін емес.", ru: "Если заявитель живёт не один, заполните столбец «Члены семьи» сейчас: в этой услуге добавить их позже нельзя.", en: "Unless the applicant lives alone, fill in the column “Household” now. This service cannot add members later."}

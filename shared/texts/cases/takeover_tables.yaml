@@ -74,7 +74,30 @@ problems:
   due-despite-end:
     title: {kk: "Жол бойынша ақша төленер еді, бірақ төлем аяқталған болуы мүмкін", ru: "По строке ушли бы деньги, хотя выплата, возможно, закончилась", en: "Money would be paid, although the payments may have ended"}
     detail: {kk: "Ескертпеде, толтырылған бағанның атауында немесе тақырыпта бас тарту, тоқтату, қайтыс болу не көшу туралы жазылған.", ru: "В примечании, названии заполненного столбца или заголовке упомянут отказ, прекращение, смерть или выезд.", en: "A note, a filled column's heading or a title mentions a refusal, a stop, a death or a move."}
-    fix: {kk: "Төлемнің соңғы айын көрсетіңіз немесе жолды алып тастаңыз. Ақша төленуге тиіс болса, сол жазуды өшіріңіз.", ru: "Укажите последний месяц выплаты или уберите строку. Если деньги всё же причитаются, удалите эту запись.", en: "Give the last month, or remove the row. If the money is owed, delete that text."}
+    fix: {kk: "Тексеру сұрағына жауап беріңіз. «Төлем аяқталды» жауабы төленген ақшаны есепте қалдырады және ештеңе тағайындамайды.", ru: "Ответьте на вопрос проверки. Ответ «выплаты закончились» сохраняет выплаченное в учёте и ничего не оставляет к выплате.", en: "Answer the preview's question. “Payments have ended” keeps what was paid in the books, and leaves nothing due."}
   row-mentions-end:
     title: {kk: "Жолда бас тарту, тоқтату, қайтыс болу немесе көшу туралы жазылған", ru: "В строке упомянут отказ, прекращение, смерть или выезд", en: "The row mentions a refusal, a stop, a death or a move"}
-    fix: {kk: "Ескертпе көшірілмейді. Төлем аяқталса, соңғы айын көрсетіңіз немесе жолды алып тастаңыз.", ru: "Примечание не переносится. Если выплата закончилась, укажите её последний месяц или уберите строку.", en: "The note is not imported. If the payments have ended, state their last month or remove the row."}
+    fix: {kk: "Тексеру сұрағына жауап беріңіз. «Төлем аяқталды» жауабы төленген ақшаны есепте қалдырады және ештеңе тағайындамайды.", ru: "Ответьте на вопрос проверки. Ответ «выплаты закончились» сохраняет выплаченное в учёте и ничего не оставляет к выплате.", en: "Answer the preview's question. “Payments have ended” keeps what was paid in the books, and leaves nothing due."}
+  record-set-aside:
+    title: {kk: "Жол жасырылған немесе сызылған", ru: "Строка скрыта или зачёркнута", en: "The row is hidden or struck through"}
+    fix: {kk: "Тексеру сұрағына жауап беріңіз. «Төлем аяқталды» жауабы төленген ақшаны есепте қалдырады және ештеңе тағайындамайды.", ru: "Ответьте на вопрос проверки. Ответ «выплаты закончились» сохраняет выплаченное в учёте и ничего не оставляет к выплате.", en: "Answer the preview's question. “Payments have ended” keeps what was paid in the books, and leaves nothing due."}
+  text-not-understood:
+    title: {kk: "Бұл мәтін ескерілмеді", ru: "Этот текст не учтён", en: "This text was not taken into account"}
+    detail: {kk: "«{text}».", ru: "«{text}».", en: "“{text}”."}
+    fix: {kk: "Тексеру сұрағына жауап беріңіз. «Төлем аяқталды» жауабы төленген ақшаны есепте қалдырады және ештеңе тағайындамайды.", ru: "Ответьте на вопрос проверки. Ответ «выплаты закончились» сохраняет выплаченное в учёте и ничего не оставляет к выплате.", en: "Answer the preview's question. “Payments have ended” keeps what was paid in the books, and leaves nothing due."}
+  payment-not-shown:
+    title: {kk: "Төленген күні жоқ, бірақ көмек төленген деп саналады", ru: "Даты выплаты нет, но помощь считается выплаченной", en: "The help counts as paid, although it has no day of payment"}
+    fix: {kk: "Күнін жазыңыз немесе оның төленгені туралы сұраққа жауап беріңіз.", ru: "Впишите дату или ответьте на вопрос, выплачена ли она.", en: "Enter the day, or answer the question whether it was paid."}
+  spending-is-guess:
+    title: {kk: "Парақта адамдар жоқ, сондықтан ол шығыс деп саналады", ru: "На листе нет людей, поэтому он считается расходами", en: "The sheet names nobody, so it counts as spending"}
+    fix: {kk: "Бұл ақша басқа жолдарда жоқ екенін тексеріп, сұраққа жауап беріңіз.", ru: "Проверьте, что этих денег нет в других строках, и ответьте на вопрос.", en: "Check that no other row holds this money, and answer the question."}
+  column-is-guess:
+    title: {kk: "Бағанның мағынасы ұқсастығы бойынша таңдалды", ru: "Смысл столбца выбран по сходству", en: "The column's meaning is a guess"}
+    detail: {kk: "Ол «{meaning}» ретінде оқылады.", ru: "Он читается как «{meaning}».", en: "It is read as “{meaning}”."}
+    fix: {kk: "Оны сәйкестендіруде растаңыз немесе өзгертіңіз.", ru: "Подтвердите или измените его в сопоставлении.", en: "Confirm or change it in the matching."}
+  rest-disagrees:
+    title: {kk: "Төленгені мен қалдығы шарт сомасын бермейді", ru: "Выплаченное и остаток не дают сумму договора", en: "What is paid and unpaid does not add up to the contract's sum"}
+    fix: {kk: "Сомаларды тексеріңіз. Басқа транштың бағанын «Төленген сомаға қосылатын төлем» деп таңдаңыз.", ru: "Проверьте суммы. Для столбца с другим траншем выберите «Ещё одна выплаченная часть».", en: "Check the sums. Match another tranche's column as “A further part that was paid”."}
+  cell-shows-hashes:
+    title: {kk: "Мәннің орнына ######## сақталған", ru: "Вместо значения сохранилось ########", en: "The cell was saved as ######## instead of its value"}
+    fix: {kk: "Баған тым тар болған. Оны бастапқы кестеде кеңейтіп, файлды қайта сақтаңыз.", ru: "Столбец был слишком узким. Расширьте его в исходной таблице и сохраните файл заново.", en: "The column was too narrow. Widen it in the original table, and save the file again."}

@@ -103,9 +103,9 @@ problems:
     title: {kk: "Жіберілген мәлімет тым үлкен", ru: "Отправлено слишком много данных", en: "The request is too large"}
     detail: {kk: "Ең үлкен көлем: {megabytes} МБ.", ru: "Наибольший объём: {megabytes} МБ.", en: "At most {megabytes} MB can be sent."}
     fix:
-      kk: "Мәтінді қысқартыңыз немесе файлды кішірейтіңіз. Құжатты төменірек сапамен сканерлеуге немесе беттерін бөлек файлдармен тіркеуге болады."
-      ru: "Сократите текст или уменьшите файл. Документ можно отсканировать с меньшим качеством или приложить его страницы отдельными файлами."
-      en: "Shorten the text or make the file smaller. You can scan a document at a lower quality, or attach its pages as separate files."
+      kk: "Мәтінді қысқартыңыз немесе файлды кішірейтіңіз. Кестені бірнеше файлға бөліңіз. Құжатты төменірек сапамен сканерлеуге немесе беттерін бөлек файлдармен тіркеуге болады."
+      ru: "Сократите текст или уменьшите файл. Таблицу разделите на несколько файлов. Документ можно отсканировать с меньшим качеством или приложить его страницы отдельными файлами."
+      en: "Shorten the text or make the file smaller. Split a table into several files. You can scan a document at a lower quality, or attach its pages as separate files."
   nested-too-deeply:
     title: {kk: "Мәліметтер бір-біріне тым терең салынған", ru: "Слишком глубокая вложенность данных", en: "The data is nested too deeply"}
     detail: {kk: "Ең көбі {levels} деңгей болуы мүмкін.", ru: "Наибольшее число уровней: {levels}.", en: "At most {levels} levels are allowed."}

@@ -17,6 +17,9 @@ problems:
   two-encodings:
     title: {kk: "Мәтін екі түрлі кодтаумен жазылған", ru: "Текст записан в двух кодировках", en: "The text is in two encodings"}
     fix: {kk: "Біріктірілген файлдардың әрқайсысын алдымен UTF-8 кодтауындағы CSV немесе XLSX түрінде сақтаңыз.", ru: "Сначала сохраните каждый из объединённых файлов как CSV в кодировке UTF-8 или как XLSX.", en: "First save each of the files that were joined as CSV in UTF-8, or as XLSX."}
+  text-ends-inside-letter:
+    title: {kk: "Файл әріптің ортасында үзілген", ru: "Файл обрывается посреди буквы", en: "The file breaks off in the middle of a letter"}
+    fix: {kk: "Оның соңы жоғалған. Файлды қайта сақтаңыз немесе көшіріңіз де, соңғы жолдарын тексеріңіз.", ru: "Его конец потерян. Сохраните или скопируйте файл заново и проверьте последние строки.", en: "Its end is lost. Save or copy the file again, and check its last rows."}
   strict-workbook:
     title: {kk: "Кітап Strict Open XML пішімінде сақталған", ru: "Книга сохранена в формате Strict Open XML", en: "The workbook was saved as Strict Open XML"}
     fix: {kk: "Оны кәдімгі Excel кітабы (.xlsx) түрінде сақтаңыз.", ru: "Сохраните её как обычную книгу Excel (.xlsx).", en: "Save it as an ordinary Excel workbook (.xlsx)."}
@@ -55,7 +58,7 @@ problems:
     fix: {kk: "Ұяшық көрші бағанның жалғасына ұқсайды. Оларды біріктіріңіз, бағанға тақырып қойыңыз немесе ұяшықты тазалаңыз.", ru: "Похоже, в ячейке продолжение соседнего столбца. Соедините их, дайте столбцу заголовок или очистите ячейку.", en: "The cell seems to continue the column beside it. Join them, give the column a heading, or clear the cell."}
   too-many-columns:
     title: {kk: "Кесте тым кең, шегі {columns} баған", ru: "Таблица слишком широка, предел столбцов: {columns}", en: "The table is too wide, the limit is {columns} columns"}
-    fix: {kk: "Осы ұяшықты және оның оң жағындағыларды тазалаңыз.", ru: "Очистите эту ячейку и всё правее неё.", en: "Clear this cell and all to the right of it."}
+    fix: {kk: "Осы жолда, кестеден әлдеқайда оң жақта бірдеңе жазылған. Осы ұяшықтан Ctrl+→ басып, оны тауып, тазалаңыз.", ru: "В этой строке что-то записано далеко справа от таблицы. Найдите запись, нажав Ctrl+→ от этой ячейки, и очистите её.", en: "This row has a stray value far to the right of the table. Press Ctrl+→ from this cell to find it, and clear it."}
   cell-too-long:
     title: {kk: "Ұяшықтағы мәтін тым ұзын, шегі {characters} таңба", ru: "Текст в ячейке слишком длинный, предел знаков: {characters}", en: "The cell's text is too long, the limit is {characters} characters"}
     fix: {kk: "Мәтінді қысқартыңыз.", ru: "Сократите текст.", en: "Shorten it."}
@@ -73,7 +76,7 @@ problems:
     fix: {kk: "Ұяшықтың басындағы артық тырнақшаны алып тастаңыз немесе ол жолды бөлек жазыңыз. Бұл ескертпе болса, оны бір жолға жазыңыз.", ru: "Уберите лишнюю кавычку в начале ячейки или запишите ту строку отдельно. Если это примечание, запишите его в одну строку.", en: "Remove the stray quotation mark at the start of the cell, or write that row separately. If this is a note, write it on one line."}
   row-above-headings:
     title: {kk: "Деректер жолы баған тақырыптарынан жоғары тұр", ru: "Строка с данными стоит выше заголовков столбцов", en: "A row of data stands above the column headings"}
-    fix: {kk: "Оны тақырыптардың астына көшіріңіз немесе жойыңыз.", ru: "Перенесите её под заголовки или удалите.", en: "Move it below the headings, or delete it."}
+    fix: {kk: "Оны тақырыптардың астына көшіріңіз.", ru: "Перенесите её под заголовки.", en: "Move it below the headings."}
   formula-in-cell:
     title: {kk: "Ұяшықта формула бар", ru: "В ячейке формула", en: "The cell holds a formula"}
     fix: {kk: "Көшіріп, «мәндер ғана» деп қайта қойыңыз.", ru: "Скопируйте и вставьте как значение.", en: "Copy it and paste it as a value."}
@@ -87,8 +90,8 @@ problems:
     title: {kk: "Ұяшықта күн жоқ", ru: "В ячейке нет даты", en: "The cell does not contain a date"}
     fix: {kk: "Мысалы былай жазыңыз: 31.12.2022 немесе 2022-12-31.", ru: "Напишите, например: 31.12.2022 или 2022-12-31.", en: "Write it like 2022-12-31 or 31.12.2022."}
   not-an-amount:
-    title: {kk: "Ұяшықта теңгемен сома жоқ", ru: "В ячейке нет суммы в тенге", en: "The cell does not contain an amount in tenge"}
-    fix: {kk: "Цифрлармен, үтірден кейін ең көбі екі цифрмен жазыңыз: 1500000,50.", ru: "Напишите цифрами, не более двух после запятой: 1500000,50.", en: "Write it in digits, at most two after the point: 1500000.50."}
+    title: {kk: "Ұяшықты теңгемен сома ретінде бір мәнді оқу мүмкін емес", ru: "Ячейку нельзя однозначно прочитать как сумму в тенге", en: "The cell does not contain a clear amount in tenge"}
+    fix: {kk: "Мыңдықтардың арасына нүкте де, үтір де қоймай, цифрлармен жазыңыз: 4.325 емес, 4325. Үтірден кейін ең көбі екі цифр: 1500000,50.", ru: "Напишите цифрами, без точки и запятой между тысячами: 4325, а не 4.325. После запятой — не более двух цифр: 1500000,50.", en: "Write it in digits, with no point or comma between thousands: 4325, not 4.325. At most two digits may follow the point: 1500000.50."}
   no-count:
     title: {kk: "Ұяшықта бүтін сан жоқ", ru: "В ячейке нет целого числа", en: "The cell does not contain a whole number"}
     fix: {kk: "0, 1, 2 деген сияқты санды жазыңыз.", ru: "Напишите число: 0, 1, 2 и так далее.", en: "Write a number such as 0, 1 or 2."}

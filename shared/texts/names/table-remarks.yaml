@@ -31,3 +31,7 @@ rows-left-out:
   kk: "Сіздің таңдауыңыз бойынша көшірілмейтін жолдар (барлығы {total}): {numbers}."
   ru: "По вашему выбору не переносятся строки (всего {total}): {numbers}."
   en: "These rows are left out, as you chose ({total} in all): {numbers}."
+money-of-row:
+  kk: "Бұл жолсыз ондағы төленген {paid:money} теңге мен төленетін {due:money} теңге көшірілмейді."
+  ru: "Без этой строки не будут перенесены её {paid:money} тенге выплаченных и {due:money} тенге к выплате."
+  en: "Without this row, its {paid:money} tenge paid and {due:money} tenge due are not imported."

@@ -2,10 +2,14 @@
 
 from pathlib import Path
 
+import pytest
+
 from reglament.client.moving_in import import_table
 from reglament.demo.people import DEMO_PASSWORD
 from reglament.operate.moving_in import _format_preview
+from services.intake.cases.takeover.table import listing
 from services.portal.offices.imports.table_form import build_choice_name
+from tests.browser.plain_page import PlainPage
 from tests.browser.visitors import Visitors
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy, hire_official
@@ -19,6 +23,12 @@ TABLE = """Список получателей;;;;;;;
 """
 
 
+def name_answers(page: PlainPage, answers: dict[str, str]) -> dict[str, str]:
+    """Find each list by the start of its label."""
+    names = {one.attrib["aria-label"]: one.attrib["name"] for one in page.select("select[aria-label]")}
+    return {next(names[one] for one in names if one.startswith(label)): code for label, code in answers.items()}
+
+
 async def test_head_matches_previews_and_confirms(
     installation: Installation, visitors: Visitors, tmp_path: Path
 ) -> None:
@@ -29,7 +39,13 @@ async def test_head_matches_previews_and_confirms(
     assert (await page.download("a[href*=template]")).startswith(b"PK")
     await page.submit({"file": (file.name, TABLE.format(number, "2 121,00 тг").encode("kz1048"))})
     assert "row 3 · column E · Вид помощи The cell's value was not recognised" in page.read()
-    await page.submit({build_choice_name("values", "benefit", "надомники", "?"): "taught-at-home"})
+    chosen = {
+        build_choice_name("values", "benefit", "надомники", "?"): "taught-at-home",
+        **name_answers(page, {"Text above": "no-bearing"}),
+    }
+    await page.submit(chosen, "Check again")
+    assert not page.select("[name=confirm]")
+    await page.submit({build_choice_name("columns", "", "Сумма, тг", "?"): "sum"}, "Check again")
     await page.submit({"file": (file.name, TABLE.format(number, "2120").encode())}, "Import the rows", 409)
     assert "Something has changed since the preview" in page.read()
     await page.submit(button="Import the rows")
@@ -49,7 +65,10 @@ async def test_head_matches_previews_and_confirms(
     assert "Total of benefit: rows 1 (0 imported earlier), paid 19089.00, due 2121.00" in _format_preview(result)
     matching["values"]["benefit"]["уголь"] = "-"
     again = await import_table(client, "sozak-social", file, matching)
-    assert (again["new"], [one["code"] for one in again["warnings"]]) == (0, ["matched-text-not-found"])
+    assert (again["new"], [one["code"] for one in again["warnings"]]) == (
+        0,
+        ["matched-text-not-found", "column-is-guess"],
+    )
     await page.goto(f"{PAGE}/{result['import']['id']}")
     assert page.select("a[href*=reverse-takeover]")
 
@@ -64,6 +83,7 @@ async def test_spending_is_imported_and_reversed_with_a_second_official(
         head = await visitors.open_plain("spender", PAGE)
         await head.submit({"file": ("spent.csv", "Дата;Сумма;Вид помощи\n01.06.2014;5000;taught-at-home".encode())})
         assert "from the budget for 2014. That budget is not entered" in head.read()
+        await head.submit(name_answers(head, {"Sums without people": "paid"}), "Check again")
         await head.submit(button="Import the rows")
         second = await visitors.open_plain("approver", "/work")
         [link] = second.select("a[href*=imports]")
@@ -80,3 +100,52 @@ async def test_spending_is_imported_and_reversed_with_a_second_official(
         assert "Entered twice" in second.read()
         await second.submit(button="Approve the reversal")
         assert "Reversed" in second.read()
+
+
+async def test_page_imports_no_money_on_an_unanswered_guess(
+    installation: Installation, visitors: Visitors, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A monthly row has paid 2,000 for November. Only the first has December due, and the one-time 5,000 are unpaid."""
+    monkeypatch.setattr(listing, "ROWS_PER_PAGE", 3)
+    await installation.set_clock("2019-06-03 10:00")
+    head = await hire_official(installation, ["head"], ["sozak-social"])
+    visitors.numbers["asked"] = head.number
+    mother = installation.new_iin()
+    monthly = "{};Ким Ян;Таукент;taught-at-home;{}.11.2016;2000;11.2016;;{}"
+    lines = [
+        "Оказанная помощь",
+        "ИИН;ФИО;Село;Вид помощи;Дата решения;Сумма;Выплачено по;Дата выплаты;Прочее",
+        monthly.format(mother, 10, "новый адрес"),
+        monthly.format(installation.new_iin(), 10, "в интернате"),
+        monthly.format(installation.new_iin(), 10, "чужой район"),
+        f"{installation.new_iin()};Ли Ия;Таукент;hardship;10.11.2016;5000;;;",
+    ]
+    (file := tmp_path / "old.csv").write_text("\n".join(lines))
+    script = await import_table(head.client, "sozak-social", file, {}, only_check=True)
+    assert script["digest"], script["problems"]
+    asked = {(one["row"], one["code"]): one["detail"] for one in script["warnings"]}
+    assert "в интернате" in asked[4, "text-not-understood"]
+    assert (6, "payment-not-shown") in asked
+
+    page = await visitors.open_plain("asked", PAGE)
+    await page.submit({"file": (file.name, file.read_bytes())})
+    assert not page.select("[name=confirm]")
+    answers = {
+        "Text above": "no-bearing",
+        "I. ": "no-bearing",
+        "в инт": "ended",
+        "чужой": "leave-out",
+        "No day": "unpaid",
+    }
+    with_second_child = file.name, "\n".join([*lines, monthly.format(mother, 11, "")]).encode()
+    await page.submit({**name_answers(page, answers), "file": with_second_child, "page": "2"}, "Open the page")
+    assert "its 2 000 tenge paid and 2 000 tenge due are not imported" in page.read("#records")
+    await page.submit(name_answers(page, {"row 7": "paid-only"}), "Left out")
+    assert len(page.select("#records s", "2 000")) == 2
+    await page.submit(button="Import the rows")
+    newest, *_ = await head.client.get("/api/intake/v1/providers/sozak-social/imports")
+    assert (newest["rows"], newest["paid"], newest["due"]) == (4, "6000.00", "7000.00")
+
+    await page.goto(PAGE)
+    await page.submit({"file": (file.name, b"x" * 7_000_000)}, status=413)
+    assert "Split the table into files of at most 5 MB" in page.read()

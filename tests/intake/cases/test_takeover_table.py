@@ -1,17 +1,22 @@
 """An office's own tables are read like the template, and what is ambiguous is a problem."""
 
+import re
 from datetime import date, datetime
 from io import BytesIO
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 from openpyxl import Workbook, load_workbook
+from openpyxl.comments import Comment
+from openpyxl.styles import Font
 
 from reglament.demo.people import make_valid_iin_or_bin
 from services.intake.cases.takeover.table.catalogue import build_blank_workbook, build_catalogue
-from services.intake.cases.takeover.table.choices import Catalogue
+from services.intake.cases.takeover.table.choices import Catalogue, Choice
 from services.intake.cases.takeover.table.matching import ReadRow, ReadTable, TableMatching
 from services.intake.cases.takeover.table.reading import read_office_table
+from shared.procedure.basics import TrilingualName
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import LANGUAGES
 
@@ -41,16 +46,21 @@ def catalogue() -> Catalogue:
 
 @pytest.fixture
 def read(catalogue: Catalogue, tmp_path: Path):
-    def read_content(content: str | Workbook, encoding: str = "kz1048", **matching: object) -> list[object]:
+    def read_content(
+        content: str | bytes | Workbook, encoding: str = "kz1048", catalogue: Catalogue = catalogue, **matching: object
+    ) -> list[object]:
         """Return the place and code of each problem, or else the fields of each row."""
         file, into = tmp_path / "table", tmp_path / "rows"
-        file.write_bytes(content.encode(encoding)) if isinstance(content, str) else content.save(file)
+        if isinstance(content, Workbook):
+            content.save(file)
+        else:
+            file.write_bytes(content.encode(encoding) if isinstance(content, str) else content)
         outcome = read_office_table(file, catalogue, TableMatching.model_validate(matching), 5, into)
         found = ReadTable.model_validate_json(into.read_bytes())
         problems = [(one.cell, one.code) for one in outcome.problems] + [
             (one.column, one.code) for one in found.problems
         ]
-        rows = map(ReadRow.model_validate_json, found.rows)
+        rows = (row for row in map(ReadRow.model_validate_json, found.rows) if row.effect != "leave-out")
         return problems or [{k: v for k, v in row.fields.items() if k not in ("row", "sheet")} for row in rows]
 
     return read_content
@@ -130,7 +140,8 @@ def test_untidy_workbook_gives_the_same_rows(read) -> None:
         (f"{HEADINGS};Сумма в месяц\n{ROW};1", ("G1", "column-matched-twice")),
         (f"тыс. тенге\n{HEADINGS}\n{ROW}", ("A1", "sums-not-in-tenge")),
         (f"{HEADINGS}\n{ROW}\nФИО;ИИН;Этап", ("A3", "second-table-on-sheet")),
-        (f"ИИН;ФИО;Вид помощи;Дата решения;Сумма\n{IIN};Ким Ян;low-income;20.03.2026;5", ("kind", "value-not-chosen")),
+        (f"{HEADINGS};Последний месяц\n{ROW};########", ("G2", "cell-shows-hashes")),
+        (f"{HEADINGS}\n{ROW};я".encode()[:-1], (None, "text-ends-inside-letter")),
         (HEADINGS + f"\n{ROW}" * 6, (None, "too-many-rows")),
     ],
 )
@@ -146,12 +157,13 @@ def test_what_is_ambiguous_is_a_problem(read, table: str, problem: tuple[str, st
         (f"{HEADINGS}\nВыбывшие\n{ROW}", True),
         (f"Выбывшие\n{HEADINGS}\n{ROW}", True),
         (f"{HEADINGS};Умер;Дата смерти\n{ROW};нет;-", False),
+        (f"Утверждаю: Умербеков Б.\n{HEADINGS}\n{ROW}", False),
     ],
 )
 def test_end_of_payments_is_noticed(read, tmp_path: Path, table: str, has_ended: bool) -> None:
     assert read(table) == [EXPECTED]
     [row] = ReadTable.model_validate_json((tmp_path / "rows").read_bytes()).rows
-    assert ReadRow.model_validate_json(row).mentions_end == has_ended
+    assert any(note.is_alarming for note in ReadRow.model_validate_json(row).notes) == has_ended
 
 
 def test_status_leaves_a_decided_row_out(read) -> None:
@@ -220,3 +232,82 @@ def test_table_of_contracts_needs_no_matching(read) -> None:
             "paid": "200000",
         }
     ]
+
+
+def build_workbook(*lines: str) -> Workbook:
+    book = Workbook()
+    for line in lines:
+        book.worksheets[0].append(line.split(";"))
+    return book
+
+
+@pytest.fixture
+def villages(catalogue: Catalogue) -> Catalogue:
+    names = {"east": "Ақ Бұлақ", "west": "Қайнар"}
+    places = [Choice(code, TrilingualName(kk=name, ru=name, en=code)) for code, name in names.items()]
+    services = [one._replace(needs_settlement=not one.has_contracts) for one in catalogue.services]
+    return catalogue._replace(services=services, choices=catalogue.choices | {"settlement": places})
+
+
+def test_formula_is_read_only_with_a_saved_result(read) -> None:
+    book = build_workbook(*change_cell("Сумма", "=4*4325").splitlines())
+    assert read(book) == [("E2", "formula-in-cell")]
+    book.save(plain := BytesIO())
+    with ZipFile(plain) as parts, ZipFile(saved := BytesIO(), "w") as output:
+        for name in parts.namelist():
+            output.writestr(name, re.sub(rb"</f>.*?</c>", b"</f><v>17300</v></c>", parts.read(name)))
+    assert read(saved.getvalue()) == [EXPECTED]
+
+
+@pytest.mark.parametrize("value", [None, "."])
+def test_cell_in_the_last_row_adds_no_rows(read, value: str | None) -> None:
+    book = build_workbook(HEADINGS, ROW)
+    book.worksheets[0].cell(1_048_576, 1, value).font = Font(bold=True)
+    assert read(book) == [EXPECTED]
+
+
+def test_subtitle_gives_its_settlement_until_the_next(read, villages: Catalogue) -> None:
+    table = "\n".join((HEADINGS, ";Ақ Бұлақ", ROW, ROW, "Итого", "с. Кайнар", ROW, "с. Дальнее", ROW))
+    assert [row.get("unit") for row in read(table, catalogue=villages)] == ["east", "east", "west", None]
+
+
+def test_merged_settlement_outlasts_an_empty_row(read, villages: Catalogue) -> None:
+    book = build_workbook(f"{HEADINGS};Село", f"{ROW};Қайнар", "", ROW)
+    book.worksheets[0].merge_cells("G2:G4")
+    assert [row["unit"] for row in read(book, catalogue=villages)] == ["west", "west"]
+
+
+def test_all_that_a_sheet_lacks_is_asked_at_once(read, villages: Catalogue) -> None:
+    table = f"ИИН;ФИО;Дата решения;Первый месяц\n{IIN};Ким Ян;20.03.2026;03.2026"
+    assert sorted(name for name, _ in read(table, catalogue=villages)) == [
+        "benefit",
+        "paid-through",
+        "settlement",
+        "sum",
+    ]
+
+
+def test_each_unread_text_can_end_its_rows(read, tmp_path: Path) -> None:
+    book = build_workbook(f"{HEADINGS};Прочее", f"{ROW};одна семья", ROW, ROW, ROW, "архив", ROW, "* сноска")
+    sheet = book.worksheets[0]
+    sheet.merge_cells("G2:G3")
+    sheet["B4"].comment = Comment("в интернате", "")
+    sheet["B5"].font = Font(strike=True)
+    assert read(book) == [EXPECTED] * 5
+    ended = {}
+    for key, source in ReadTable.model_validate_json((tmp_path / "rows").read_bytes()).questions.items():
+        rows = read(book, answers={key: "ended"})
+        ended[" ".join(source.lines) or source.topic] = [
+            n for n, row in enumerate(rows) if row.get("last_month") == "2026-11-01"
+        ]
+    assert ended == {"* сноска": [0, 1, 2, 3, 4], "column": [0, 1], "comment": [2], "set-aside": [3], "subtitle": [4]}
+
+
+def test_contract_is_paid_by_its_tranches_or_its_rest(read) -> None:
+    table = f"ИИН;ФИО;Дата договора;Сумма;Аванс;Второй;Третий;Долг\n{IIN};Ким Ян;01.06.2026;9000;1000;2000;4000;2000"
+
+    def read_as(**columns: str) -> object:
+        return read(table, sheets={"": GRANTS[""] | {"columns": columns}})[0]
+
+    assert read_as(E="paid", F="further-paid", G="further-paid")["paid"] == read_as(H="unpaid-rest")["paid"] == "7000"
+    assert read_as(E="paid", H="unpaid-rest") == ("H2", "rest-disagrees")

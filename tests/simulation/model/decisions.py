@@ -248,6 +248,8 @@ class Decider:
         if self.chain.kind != "calculated":
             return replace(before, changes=decision.changes) if before.mci > current.mci else decision
         is_changed = True
+        later_changes = (decision.changes[key][0] for key in later)
+        later_reductions = [one for one in later_changes if Counter(one.before.sums) - Counter(one.after.sums)]
         for month in law.list_months(decision.what, self.chain.received, decision.year):
             if month < since:
                 continue
@@ -265,8 +267,14 @@ class Decider:
                 decision.kept_sums.pop(month, None)
                 decision.kept_people.pop(month, None)
                 self.calculate(decision, [month])
+            is_lowered_again = any(since <= one.since <= month for one in later_reductions)
             for change in changes:
-                if not family.find_edits(change.before.get_family(month)):
+                if not change.before.get_family(month).is_known and not is_lowered_again:
+                    decision.sums[month] = max(current.sums.get(month, 0), change.before.sums[month])
+                    if change.before.sums[month] >= current.sums.get(month, 0):
+                        decision.figures.pop(month, None)
+                        decision.provisional.discard(month)
+                elif not family.find_edits(change.before.get_family(month)):
                     _restore_final_sum(decision, change.before, month)
         decision.overlooked.clear()
         return decision
@@ -313,6 +321,8 @@ class Decider:
 
 def _take_changes_back(family: Family, month: date, changes: list[Change]) -> Family:
     for since, before, after in (change for change in changes if change.since <= month):
+        if not before.get_family(since).is_known:
+            continue
         edits = before.get_family(since).find_edits(after.get_family(since))
         family = family.take_back(edits, before.get_family(month))
     return family

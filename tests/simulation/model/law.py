@@ -78,13 +78,20 @@ class Family:
         return [row for row in rows if self.answers.get(f"{row}.away", "at-home") == "at-home"]
 
     @property
+    def is_known(self) -> bool:
+        """An imported row gives no answers about the family."""
+        return "household.1.born" in self.answers
+
+    @property
     def is_complete(self) -> bool:
-        return all(f"{row}.income" in self.answers for row in self.counted_rows)
+        return self.is_known and all(f"{row}.income" in self.answers for row in self.counted_rows)
 
     @property
     def cells(self) -> Cells:
         """Each person's membership, birthday and income, whatever their row."""
         cells: Cells = {}
+        if not self.is_known:
+            return {(person, "is_member"): True for person in self.people}
         for row, person in enumerate(self.people, 1):
             cells[person, "is_member"] = True
             cells[person, "born"] = self.answers[f"household.{row}.born"]
@@ -104,6 +111,7 @@ class Family:
             f"household.{row}.{column}": str(cells[person, column])
             for row, person in enumerate(people, 1)
             for column in ("born", "income")
+            if (person, column) in cells
         }
         return Family(people, answers)
 

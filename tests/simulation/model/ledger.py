@@ -190,6 +190,9 @@ class Ledger:
         application.year = day.year
         application.voted_sum = Decimal(row["sum"])
         chain.decisions = [Decision(fact.case, row.get("benefit", ""), day, day.year, sums, {ONCE: application.family})]
+        if chain.kind == "calculated":
+            chain.decisions[0].start = slots[0]
+            chain.decisions[0].first_sums = dict(sums)
         if row["kind"] == "contract":
             chain.paid_by_contract[fact.case] = Decimal(row.get("paid") or 0)
         if "benefit" in row:

@@ -25,6 +25,7 @@ from shared.case.money.payment_status import list_covered_months, list_payment_m
 from shared.case.money.recalculations import (
     find_calculation_of_month,
     find_household_of_month,
+    find_last_imported_month,
     get_calculation_of_decision,
     list_months_lost_to_late_start,
     list_period_starts,
@@ -61,8 +62,13 @@ async def recalculate_from_month(
     used, decided = find_calculation_of_month(case, since), get_calculation_of_decision(case)
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
     until = min(month for month in (*list_period_starts(case), until) if month > since)
+    last = find_last_imported_month(case) or date.max
     create_calculator = partial(
-        create_recalculator, case, used, entered=entered, is_month_wanted=lambda month: since <= month < until
+        create_recalculator,
+        case,
+        used,
+        entered=entered,
+        is_month_wanted=lambda month: since <= month < until and month <= last,
     )
     today = case.calendar.to_local_date(work.now)
     answers = (
@@ -95,7 +101,9 @@ def list_recalculable_months(case: Case, gives: Giving) -> list[date]:
     months = {gives.first, *list_payment_months(gives), *list_period_starts(case)[1:]}
     months.update(list_months_lost_to_late_start(case, gives))
     if gives.every:
-        last = max([*months, *(payment.month for payment in decided.payments)])
+        last = max(
+            [*months, find_last_imported_month(case) or date.min, *(payment.month for payment in decided.payments)]
+        )
         months.update(list_months_through((decided.starts_on or gives.first).replace(day=1), last, gives.every))
     return sorted(months)
 

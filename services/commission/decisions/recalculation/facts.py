@@ -6,7 +6,7 @@ from datetime import date
 from typing import NamedTuple
 
 from shared.case.case import Case
-from shared.case.money.recalculations import find_calculation_of_month, find_household_of_month
+from shared.case.money.recalculations import find_calculation_of_month, find_household_of_month, has_imported_sum
 from shared.case.money.reductions import Reduction
 from shared.contracts.intake import Relative
 from shared.procedure.form import ApplicationFormDefinition
@@ -101,6 +101,8 @@ def apply_edits(facts: Facts, edits: Edits) -> Facts:
 def take_reduction_back(facts: Facts, reduction: Reduction, month: date) -> Facts:
     """Return a month's facts without the reduction's changes. A value that was changed again stays."""
     since = reduction.since
+    if has_imported_sum(reduction.before, since):  # There are no earlier answers to go back to.
+        return facts
     edits = find_edits(collect_facts_of_month(reduction.before, since), collect_facts_of_month(reduction.after, since))
     before = collect_facts_of_month(reduction.before, month)
     return apply_edits(facts, {key: before.get(key) for key, value in edits.items() if facts.get(key) == value})

@@ -26,6 +26,7 @@ from shared.case.money.payment_status import list_covered_months
 from shared.case.money.recalculations import (
     find_household_of_month,
     get_current_benefit,
+    has_imported_sum,
     list_period_starts,
 )
 from shared.case.money.reductions import Reduction, iter_reductions
@@ -58,7 +59,8 @@ async def plan_undoing(
     changes = []
     for since, until, facts, earlier, _ in reversed(await _restore_periods(work, case, entitlement, reduction)):
         is_carried_on = since != reduction.since
-        if is_carried_on and since in list_period_starts(case) and facts == collect_facts_of_month(case, since):
+        is_unchanged = since in list_period_starts(case) and facts == collect_facts_of_month(case, since)
+        if is_carried_on and is_unchanged and not _gets_imported_sum_back(case, reduction, since):
             continue
         household = list_members(facts)
         answers = build_answers(case.procedure.form, facts)
@@ -141,9 +143,15 @@ def _restore_facts(case: Case, reduction: Reduction, month: date) -> tuple[Facts
     earlier = None
     for one in (reduction, *older):
         facts = take_reduction_back(facts, one, month)
-        if facts == collect_facts_of_month(one.before, month):
+        if facts == collect_facts_of_month(one.before, month) or _gets_imported_sum_back(case, one, month):
             earlier = get_current_benefit(one.before)
     return facts, earlier
+
+
+def _gets_imported_sum_back(case: Case, reduction: Reduction, month: date) -> bool:
+    """A month that a later reduction has lowered again stays as it is."""
+    later = (one for one in iter_reductions(case) if one.event.version > reduction.event.version and not one.undoing)
+    return has_imported_sum(reduction.before, month) and not any(reduction.since <= one.since <= month for one in later)
 
 
 def _choose_payments(calculated: Giving, earlier: Giving | None) -> list[CalculatedPayment]:

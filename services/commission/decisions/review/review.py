@@ -66,9 +66,14 @@ class Review:
 
 
 def find_reviewable_benefit(case: Case) -> Giving | None:
-    """Return the case's benefit if its sums were worked out here, from answers or from a figure."""
+    """Return the case's benefit if its sums can be worked out here, from answers or from a figure."""
     gives = get_current_benefit(case)
-    if gives is None or case.is_erased or case.procedure.people or has_taken_over_grant(case):
+    if (
+        gives is None
+        or case.is_erased
+        or case.procedure.people
+        or (has_taken_over_grant(case) and gives.schedule is None)
+    ):
         return None
     return gives if (gives.figure if gives.schedule is None else list_calculations_in_force(case)) else None
 

@@ -15,7 +15,12 @@ from services.intake.cases.application.refusals import (
     RowsAlreadyExamined,
 )
 from services.intake.cases.application.typed_answers import ApplicantAnswers
-from shared.case.answers import collect_answers_by_step, is_past_last_decision, move_household_answers
+from shared.case.answers import (
+    collect_answers_by_step,
+    is_household_unknown,
+    is_past_last_decision,
+    move_household_answers,
+)
 from shared.case.case import Case
 from shared.case.entered_answers import AnswersNotValid, load_figures_for_answers, require_answers_fit_event
 from shared.contracts.intake import CORRECTED_ANSWERS_FIELD, CORRECTED_HOUSEHOLD_FIELD
@@ -61,7 +66,7 @@ async def correct_typed_answers(
     _require_examined_rows_stay(stored, corrected, of_officials, is_household_reordered=is_reordered)
     _require_same_steps(case, before, after)
     require_answers_fit_event(corrected | of_officials)
-    if household != old_household:
+    if household != old_household or (command.household is not None and is_household_unknown(case)):
         application.record_correction(CORRECTED_HOUSEHOLD_FIELD, old_household, household, command.reason, at)
     for start in range(0, len(changed), MAX_ANSWERS_PER_EVENT):
         paths = changed[start : start + MAX_ANSWERS_PER_EVENT]

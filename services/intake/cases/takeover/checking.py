@@ -141,11 +141,18 @@ class RowChecker:
         gives = published.edition.procedure.gives
         if isinstance(row, RunningCaseRow) or gives is None:
             return None
-        most = grants.calculate_most_by_act(row, gives, await self._load_entered_amounts(published))
-        may_be_less = gives.get_benefit(row.benefit).up_to
-        checked.warnings += sums.compare_sum_with_act(row.sum, Decimal(most.sum), may_be_less=may_be_less)
-        grant = grants.build_benefit_grant(row, most, today)
-        if self.is_table:
+        entered = await self._load_entered_amounts(published)
+        most = grants.calculate_most_by_act(row, gives, entered)
+        definition = gives.get_benefit(row.benefit)
+        if definition.amount is None:
+            checked.warnings += sums.compare_sum_with_act(row.sum, Decimal(most.sum), may_be_less=definition.up_to)
+        else:
+            checked.warnings += sums.check_sum_is_usual(row.sum)
+        if definition.has_schedule:
+            grant = grants.build_stated_grant(row, most, published.edition, entered, today)
+        else:
+            grant = grants.build_benefit_grant(row, most, today)
+        if self.is_table and definition.amount is None:
             sums.require_sum_of_one_payment(grant, Decimal(most.sum))
         if (months := grants.count_unpaid_past_months(grant, today)) > grants.USUAL_UNPAID_PAST_MONTHS:
             checked.warnings.append(refusals.RowHasArrears(months=months))
@@ -216,6 +223,11 @@ class RowChecker:
             checked.warnings.append(refusals.RowNameDiffers())
         if draft.due and not (row.iban or row.cash):
             checked.warnings.append(refusals.RowHasNoAccount())
+        procedure = draft.published.edition.procedure
+        if not row.household and procedure.form.household_rows:
+            checked.warnings.append(refusals.RowHasNoHousehold())
+        elif not row.household and procedure.means and isinstance(row, RunningCaseRow):
+            checked.warnings.append(refusals.RowCountsAsOnePerson())
 
     async def _find_account(self, checked: CheckedRow, holder: str) -> Account | None:
         account = await self.work.find_aggregate(Account, Account.create_id(holder))

@@ -4,14 +4,19 @@ from datetime import date
 from decimal import Decimal
 
 from services.intake.cases.takeover import refusals
+from services.intake.cases.takeover.drafts import get_day_of_receipt
 from services.intake.cases.takeover.rows import BenefitRow, GivenHelpRow, SignedContractRow
 from shared.calendar.deadline import add_months
 from shared.case.money.benefit_calculation import calculate_benefit
 from shared.case.money.payment_status import list_payment_months
+from shared.contracts.calculation import CalculatedPayment
 from shared.contracts.commission import Giving, Proposed
 from shared.contracts.takeover import OldGrant
+from shared.procedure.act import RegulationEdition
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition, BenefitRules
+from shared.procedure.calculator import Calculator, list_months_through
 from shared.procedure.figures import OperatorEnteredReferenceAmounts
+from shared.rules.evaluation import Unknown
 
 TIYN = Decimal("0.01")
 USUAL_UNPAID_PAST_MONTHS = 2
@@ -34,9 +39,12 @@ def find_benefit_in_money(gives: BenefitRules | None, code: str) -> BenefitDefin
 def calculate_most_by_act(
     row: BenefitRow | GivenHelpRow, gives: BenefitRules, entered: OperatorEnteredReferenceAmounts
 ) -> Giving:
-    """Return the largest benefit that the act gave on the row's day. Raises ReferenceAmountNotSet or a row's problem."""
+    """Return the largest benefit that the act gave on the row's day. Its sum means nothing for a formula.
+
+    Raises ReferenceAmountNotSet or a row's problem.
+    """
     definition = find_benefit_in_money(gives, row.benefit)
-    if definition.has_schedule or definition.once_for:
+    if definition.once_for:
         raise refusals.CalculatedBenefitCannotBeTakenOver
     if definition.every and isinstance(row, GivenHelpRow):
         raise refusals.RecurringBenefitNeedsMonths
@@ -44,7 +52,33 @@ def calculate_most_by_act(
         _check_first_month(row, row.first_month.replace(day=1))
     starts_on = (row.first_month if isinstance(row, BenefitRow) else None) or row.received_on or row.decided_on
     proposal = Proposed(what=definition.code, count=f"{definition.max_amount.normalize():f}")
+    if definition.until is not None:  # The months are worked out in `build_stated_grant`.
+        gives = gives.model_copy(update={"what": (definition.model_copy(update={"until": None, "times": 1}),)})
     return calculate_benefit(gives, proposal, starts_on, row.decided_on, None, entered, max(starts_on, row.decided_on))
+
+
+def build_stated_grant(
+    row: BenefitRow | GivenHelpRow,
+    most: Giving,
+    edition: RegulationEdition,
+    entered: OperatorEnteredReferenceAmounts,
+    today: date,
+) -> OldGrant:
+    """The row's sum stands in for the formula in each month. Raises a row's problem."""
+    definition = find_benefit_in_money(edition.procedure.gives, row.benefit)
+    calculator = Calculator(edition, {}, max(get_day_of_receipt(row), most.first), row.decided_on, entered)
+    months = calculator.list_payment_months(definition, most.first)
+    if isinstance(months, Unknown) or not months:
+        if not (isinstance(row, BenefitRow) and row.last_month and most.every):
+            raise refusals.RowNeedsLastMonth
+        months = list_months_through(most.first, max(most.first, row.last_month), most.every)
+    grant = build_benefit_grant(row, most.model_copy(update={"payments": len(months)}), today)
+    gives = grant.gives
+    assert gives
+    schedule = tuple(CalculatedPayment(month=month, sum=gives.sum, stated=True) for month in list_payment_months(gives))
+    count = gives.count if definition.up_to else most.count
+    stated = gives.model_copy(update={"schedule": schedule, "count": count, "figure": None, "source": None})
+    return grant.model_copy(update={"gives": stated})
 
 
 def _check_first_month(row: BenefitRow, first: date) -> None:

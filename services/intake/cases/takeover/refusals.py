@@ -61,7 +61,7 @@ class StepCannotBeTakenOver(Refused):
 
 
 class CalculatedBenefitCannotBeTakenOver(Refused):
-    """The benefit is calculated from an application's answers, which a row does not have."""
+    """The benefit is paid once for each of some values, such as ear tags, which a row does not have."""
 
     status = 422
     field = "/benefit"
@@ -195,7 +195,7 @@ class SumMayBeTotal(Refused):
 
 
 class RowSumUnusual(Refused):
-    """A warning: a contract or a spending is below `least` or above `most` tenge."""
+    """A warning: a contract, a spending or a calculated payment is below `least` or above `most` tenge."""
 
     status = 422
     field = "/sum"
@@ -236,3 +236,24 @@ class RowNameDiffers(Refused):
 
     status = 422
     field = "/name"
+
+
+class RowNeedsLastMonth(Refused):
+    """The act's last month depends on answers that a row does not have, so the row must state it."""
+
+    status = 422
+    field = "/last_month"
+
+
+class RowHasNoHousehold(Refused):
+    """A warning: the row lists no family, so the family is unknown until an official enters it."""
+
+    status = 422
+    field = "/household"
+
+
+class RowCountsAsOnePerson(Refused):
+    """A warning: the row lists no household, and this procedure takes one only at registration."""
+
+    status = 422
+    field = "/household"

@@ -20,12 +20,23 @@ WARNINGS_ABOUT_SUMS = (
     refusals.RowHasArrears,
     refusals.RowResemblesAnother,
 )
+PROBLEMS_THAT_SUGGEST_REMOVAL = (
+    refusals.RowIsOwnClaim,
+    refusals.RowRepeatsRow,
+    refusals.RowRepeatsCase,
+    refusals.RowDiffersFromImported,
+    refusals.SpendingMayBeImported,
+    refusals.ContractMayBeRepeated,
+)
 
 
 class RowFinding(NamedTuple):
+    """`at_stake` is what the row states as paid and as due, if the message suggests removing it."""
+
     sheet: str
     row: int
     refused: Refused
+    at_stake: tuple[Decimal, Decimal] | None = None
 
 
 @dataclass
@@ -64,7 +75,10 @@ class CheckResult:
     def add_row(self, checked: CheckedRow) -> None:
         row = checked.keyed.row
         self.known_accounts |= checked.known_accounts
-        self.problems += (RowFinding(row.sheet, row.row, one.with_traceback(None)) for one in checked.problems)
+        for problem in checked.problems:
+            is_money_lost = isinstance(problem, PROBLEMS_THAT_SUGGEST_REMOVAL) and (checked.paid or checked.due)
+            at_stake = (checked.paid, checked.due) if is_money_lost else None
+            self.problems.append(RowFinding(row.sheet, row.row, problem.with_traceback(None), at_stake))
         self.warnings += (RowFinding(row.sheet, row.row, one) for one in checked.warnings if not checked.is_repeated)
         if not checked.problems:
             self.totals[row.kind].add_row(checked)
@@ -89,6 +103,8 @@ class CheckResult:
         row, grant = checked.keyed.row, checked.draft.grant if checked.draft else None
         if isinstance(row, SpendingRow):
             yield row.spent_on.year, row.sum
+        elif grant and grant.gives and grant.gives.schedule:
+            yield from ((payment.month.year, Decimal(payment.sum)) for payment in grant.gives.schedule)
         elif isinstance(row, GrantRow) and grant and grant.gives and self.charges_payment_year:
             for month in list_payment_months(grant.gives):
                 yield max(month.year, row.decided_on.year), Decimal(grant.gives.sum)

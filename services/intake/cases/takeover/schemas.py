@@ -9,6 +9,7 @@ from pydantic import BaseModel, Field
 from services.intake.cases.takeover.results import CheckResult, RowFinding
 from services.intake.cases.takeover.rows import RowKind
 from shared.case.takeover import ImportResponse
+from shared.tables.remarks import render_remark
 from shared.texts.languages import Language
 from shared.texts.texts import render_problem_text
 
@@ -96,13 +97,18 @@ def build_preview(result: CheckResult, language: Language) -> ImportPreview:
 def describe_finding(finding: RowFinding, language: Language) -> ImportRowProblem:
     refused = finding.refused
     texts = render_problem_text(refused.text_key(), language, refused.params)
+    detail = texts.detail
+    if finding.at_stake:
+        paid, due = finding.at_stake
+        loss = render_remark("money-of-row", {"paid": f"{paid:.2f}", "due": f"{due:.2f}"}, None, language)
+        detail = f"{detail} {loss}" if detail else loss
     return ImportRowProblem(
         sheet=finding.sheet,
         row=finding.row,
         field=refused.field.removeprefix("/"),
         code=refused.code(),
         title=texts.title,
-        detail=texts.detail,
+        detail=detail,
         fix=texts.fix,
     )
 

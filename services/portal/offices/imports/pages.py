@@ -8,7 +8,13 @@ from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError, encode_path_segment
 from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS
-from services.portal.offices.imports.table_form import SentTable, build_choice_name, group_problems, read_sent_table
+from services.portal.offices.imports.table_form import (
+    SentTable,
+    build_choice_name,
+    get_column_key,
+    group_problems,
+    read_sent_table,
+)
 from services.portal.outages import none_if_service_down
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
@@ -32,10 +38,13 @@ async def imports_page(visit: PortalRequestContext) -> Response:
     try:
         if "confirm" in form:
             return await _confirm_table(visit, table, str(form["confirm"]), str(form.get("key", "")))
-        return await _render_preview(visit, table)
+        show, _, page = str(form.get("view") or f"{form.get('show', 'all')} {form.get('page', 1)}").partition(" ")
+        return await _render_preview(visit, table, show=show, page=page)
     except ApiError as problem:
         if problem.status == 401:
             raise
+        if problem.status == 413:
+            return await _render_imports(visit, 413, problem=visit.build_portal_error("import-too-large"))
         return await _render_imports(visit, problem.status, problem=visit.describe_error(problem))
 
 
@@ -46,20 +55,40 @@ async def _render_imports(visit: PortalRequestContext, status: int = 200, **valu
 
 
 async def _render_preview(
-    visit: PortalRequestContext, table: SentTable, status: int = 200, **values: object
+    visit: PortalRequestContext,
+    table: SentTable,
+    status: int = 200,
+    *,
+    show: str = "all",
+    page: str = "1",
+    **values: object,
 ) -> Response:
     preview = await visit.api.post(
         "/api/intake/v1/providers/{provider}/imports/tables/checks",
         provider=visit.request.path_params["provider"],
         files={"file": (table.name, table.content)},
-        data={"matching": table.matching},
+        data={"matching": table.matching, "show": show, "page": page},
         timeout=DOWNLOAD_TIMEOUT_SECONDS,
     )
     values |= {"problems": group_problems(preview["problems"]), "warnings": group_problems(preview["warnings"])}
+    values["total"] = {
+        "paid": str(sum(Decimal(one["paid"]) for one in preview["totals"])),
+        "due": str(sum(Decimal(one["due"]) for one in preview["totals"])),
+    }
+    values["show"] = show
+    values["problem_by_row"] = {
+        (one["sheet"], one["row"]): one for one in preview["problems"] if not one.get("is_question")
+    }
     lines = (_fetch_budget_line(visit, one["year"], one["sum"]) for one in preview["budgets"])
     values["budgets"] = list(filter(None, await asyncio.gather(*map(none_if_service_down, lines))))
     return visit.render_page(
-        "offices/imports/preview.html", status, preview=preview, table=table, choice_name=build_choice_name, **values
+        "offices/imports/preview.html",
+        status,
+        preview=preview,
+        table=table,
+        choice_name=build_choice_name,
+        column_key=get_column_key,
+        **values,
     )
 
 

@@ -7,9 +7,10 @@ from typing import NamedTuple
 from pydantic import BaseModel, TypeAdapter, ValidationError
 from starlette.datastructures import FormData, UploadFile
 
-from services.portal.api_types import TableProblem
+from services.portal.api_types import MatchedSheet, TableProblem
 from services.portal.form_signing import ForgedForm
 
+MEANING_PREFIX = "column:"
 _CHOICE_NAME = TypeAdapter(tuple[str, str, str, str])
 
 
@@ -22,8 +23,18 @@ class SheetMatching(BaseModel):
 class Matching(BaseModel):
     sheets: dict[str, SheetMatching] = {}
     values: dict[str, dict[str, str]] = {}
+    answers: dict[str, str] = {}
 
     def choose(self, part: str, group: str, key: str, code: str) -> None:
+        """The question about an unread column can also be answered with a meaning. Its key then ends with the column."""
+        if part == "answers":
+            question, _, column = key.partition(" ")
+            self.answers.pop(question, None)
+            if code.startswith(MEANING_PREFIX):
+                self.choose("columns", group, column, code.removeprefix(MEANING_PREFIX))
+            elif code:
+                self.answers[question] = code
+            return
         if part == "values":
             self.values.setdefault(group, {})[key] = code
             return
@@ -49,6 +60,15 @@ def build_choice_name(part: str, group: str, key: str, shown: str) -> str:
     return "choice." + base64.urlsafe_b64encode(json.dumps([part, group, key, shown]).encode()).decode()
 
 
+def get_column_key(sheet: MatchedSheet, letter: str) -> str:
+    """Prefer the heading, which still names the column after another was inserted. It is empty for an unlisted column."""
+    headings = {column["letter"]: column["heading"] for column in sheet["columns"]}
+    if letter not in headings:
+        return ""
+    is_unique = headings[letter] and list(headings.values()).count(headings[letter]) == 1
+    return headings[letter] if is_unique else letter
+
+
 async def read_sent_table(form: FormData) -> SentTable:
     """A newly chosen file replaces the carried one, and keeps the matching."""
     try:
@@ -66,16 +86,34 @@ async def read_sent_table(form: FormData) -> SentTable:
     return SentTable(str(form.get("name") or "table"), content, matching.model_dump_json())
 
 
-def group_problems(problems: list[TableProblem]) -> list[tuple[TableProblem, str]]:
-    """Return each distinct problem of a column with its rows, such as `3, 7–9`."""
-    groups: dict[tuple[object, ...], tuple[TableProblem, list[list[int]]]] = {}
-    for one in problems:
-        _, runs = groups.setdefault(
-            (one["sheet"], one["column"], one["heading"], one["title"], one["detail"]), (one, [])
-        )
-        if row := one["row"]:
-            if runs and row - runs[-1][-1] in (0, 1):
-                runs[-1][-1] = row
-            else:
-                runs.append([row, row])
-    return [(one, ", ".join(f"{a}–{b}" if a < b else str(a) for a, b in runs)) for one, runs in groups.values()]
+class ProblemGroup(NamedTuple):
+    """One problem of a column with all its rows, such as `3, 7–9`. `details` has the rows of each distinct detail."""
+
+    first: TableProblem
+    rows: str
+    details: dict[str, str]
+
+
+def group_problems(problems: list[TableProblem]) -> list[ProblemGroup]:
+    """Leave out those that the page asks as questions."""
+    groups: dict[tuple[object, ...], list[TableProblem]] = {}
+    for one in (one for one in problems if not one.get("is_question")):
+        groups.setdefault((one["sheet"], one["column"], one["heading"], one["title"]), []).append(one)
+    return [_build_group(alike) for alike in groups.values()]
+
+
+def _build_group(alike: list[TableProblem]) -> ProblemGroup:
+    by_detail: dict[str, list[TableProblem]] = {}
+    for one in alike:
+        by_detail.setdefault(one["detail"] or "", []).append(one)
+    return ProblemGroup(alike[0], _name_rows(alike), {detail: _name_rows(own) for detail, own in by_detail.items()})
+
+
+def _name_rows(problems: list[TableProblem]) -> str:
+    runs: list[list[int]] = []
+    for row in filter(None, (one["row"] for one in problems)):
+        if runs and row - runs[-1][-1] in (0, 1):
+            runs[-1][-1] = row
+        else:
+            runs.append([row, row])
+    return ", ".join(f"{first}–{last}" if first < last else str(first) for first, last in runs)

@@ -15,10 +15,11 @@ from services.intake.cases.takeover.commands import ImportedFile
 from services.intake.cases.takeover.handlers import IMPORTS_PATH
 from services.intake.cases.takeover.table import preview
 from services.intake.cases.takeover.table.catalogue import build_blank_workbook, build_catalogue
+from services.intake.cases.takeover.table.checking import UploadedTable, check_table
 from services.intake.cases.takeover.table.choices import Catalogue
 from services.intake.cases.takeover.table.matching import ReadTable, TableMatching
 from services.intake.cases.takeover.table.reading import read_office_table
-from services.intake.cases.takeover.table.schemas import TablePreview
+from services.intake.cases.takeover.table.schemas import RowFilter, TablePreview
 from services.intake.regulations.edition.editions import list_current_editions
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -53,7 +54,8 @@ MatchingJson = Annotated[
     Form(
         max_length=500_000,
         description='Corrections to the guesses, as JSON: `{"sheets": {"2026": {"skip": false, "columns": {"F": "sum"},'
-        ' "defaults": {"kind": "help"}}}, "values": {"step": {"у акима": "akim"}}}`. The preview\'s `choices` has the codes',
+        ' "defaults": {"kind": "help"}}}, "values": {"step": {"у акима": "akim"}},'
+        ' "answers": {"3f2a9c01b7de": "ended"}}`. The preview\'s `choices` has the codes',
     ),
 ]
 
@@ -71,13 +73,15 @@ async def preview_import_table(
     language: RequestLanguage,
     file: TableFile,
     matching: MatchingJson = "{}",
+    show: Annotated[RowFilter, Form(description="Which rows to list")] = "all",
+    page: Annotated[int, Form(ge=1, le=MAX_ROWS_PER_IMPORT)] = 1,
 ) -> TablePreview:
-    """List the table's problems and totals, and how its columns and values were understood."""
+    """List the table's rows, questions, problems and totals, and how its columns and values were understood."""
     table = await _read_upload(await _load_catalogue(request, caller, provider), file, matching)
     work, secret = await begin_unit_of_work_for_reading(request, caller), request.app.state.secret
-    checked = await preview.check_table(work, ActorContext(caller, secret=secret), provider, table)
+    checked = await check_table(work, ActorContext(caller, secret=secret), provider, table)
     await log_data_access(request, caller, checked.result.known_accounts)
-    return await asyncio.to_thread(preview.build_table_preview, table, checked, secret, language)
+    return await asyncio.to_thread(preview.build_table_preview, table, checked, secret, language, show, page)
 
 
 @router.post(
@@ -122,7 +126,7 @@ async def _load_catalogue(request: Request, caller: Caller, provider: str) -> Ca
     return build_catalogue(editions, editions[0].act.get_local_date(work.now))
 
 
-async def _read_upload(catalogue: Catalogue, upload: UploadFile, matching_json: str) -> preview.UploadedTable:
+async def _read_upload(catalogue: Catalogue, upload: UploadFile, matching_json: str) -> UploadedTable:
     matching = _parse_matching(matching_json)
     with TemporaryDirectory(prefix="reglament-import-") as folder:
         file, into = Path(folder) / "table", Path(folder) / "rows"
@@ -132,7 +136,7 @@ async def _read_upload(catalogue: Catalogue, upload: UploadFile, matching_json: 
         found = ReadTable.model_validate_json(into.read_bytes()) if into.exists() else ReadTable()
     name = "".join(filter(str.isprintable, PureWindowsPath(upload.filename or "").name)).strip()
     imported = ImportedFile(name=name[:MAX_FILE_NAME_LENGTH] or "table", digest=digest)
-    return preview.UploadedTable(imported, catalogue, outcome, found)
+    return UploadedTable(imported, catalogue, outcome, found, matching)
 
 
 def _parse_matching(text: str) -> TableMatching:

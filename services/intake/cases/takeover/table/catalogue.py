@@ -21,9 +21,9 @@ def build_catalogue(editions: Sequence[RegulationEdition], today: date) -> Catal
     services = []
     for edition in sorted(editions, key=lambda one: not one.act.in_force.includes_day(today)):
         code, procedure, names = edition.code, edition.procedure, get_display_names(edition)
-        services.append(
-            Service(code, edition.act.in_force.includes_day(today), procedure.awards_sum, bool(procedure.people))
-        )
+        is_in_force = edition.act.in_force.includes_day(today)
+        needs_settlement = edition.act.has_office_per_settlement(procedure) and len(edition.act.units) > 1
+        services.append(Service(code, is_in_force, procedure.awards_sum, bool(procedure.people), needs_settlement))
         official = (*procedure.title.text_by_language.values(), *names.service.text_by_language.values())
         choices["service"].append(Choice(code, names.short, code, official))
         choices["benefit"] += (

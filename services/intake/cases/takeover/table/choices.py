@@ -36,6 +36,7 @@ class Service(NamedTuple):
     is_in_force: bool
     has_contracts: bool
     is_for_lists: bool
+    needs_settlement: bool
 
 
 class Catalogue(NamedTuple):
@@ -70,6 +71,11 @@ class ValueMatcher:
             self.seen[key] = MatchedValue(field=name, text=text, code=code, is_guess=is_guess)
         self.seen[key].rows += 1
         return self.seen[key].code
+
+    def find_code(self, name: ChoiceField, text: str) -> str | None:
+        """Like `match`, but the preview does not list the text."""
+        key = name, split_into_words(text[:MAX_MATCHED_TEXT_LENGTH])
+        return self._chosen[key] if key in self._chosen else self._guess(*key)[0]
 
     def is_chosen(self, name: ChoiceField, text: str) -> bool:
         return (name, split_into_words(text[:MAX_MATCHED_TEXT_LENGTH])) in self._chosen

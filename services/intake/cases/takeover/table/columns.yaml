@@ -64,6 +64,8 @@ columns:
   - {code: paid, reads: amount, heading: {kk: Төленген сома, ru: Выплаченная сумма, en: Sum paid},
      heading_pattern: '(?!.*(остат|қалды|\bне |прописью)).*(выплачен|оплачен|перечислен[он]|освоено|израсходовано|төленді|төленген|аударылды|\bpaid)',
      hint: {kk: "Шарт бойынша осы күнге дейін төленгені; ештеңе төленбесе, 0", ru: "Сколько уже выплачено по договору; если ничего, 0", en: "What has been paid under the contract so far, or 0"}}
+  - {code: further-paid, reads: amount, heading: {kk: Төленген сомаға қосылатын төлем, ru: Ещё одна выплаченная часть, en: A further part that was paid}, hint: *optional}
+  - {code: unpaid-rest, reads: amount, heading: {kk: Шарт бойынша әлі төленбегені, ru: Ещё не выплачено по договору, en: Still unpaid under the contract}, hint: *optional}
   - {code: sum, reads: amount, heading: {kk: Сомасы, ru: Сумма, en: Sum}, also: [Сома, Amount],
      heading_pattern: '(?!.*(мрп|аек|mci|пропис|жазбаша|доход|табыс|income|остат|қалды|долг|всего|итого|общая|за год|годов|за период|барлығы|жалпы|жылдық|total))(.*\b(сумма|сома|сомасы|sum|amount|размер|мөлшері|в месяц|ежемесячно|айына)\b)',
      hint: {kk: "Теңгемен: бір төлемнің, шарттың не шығыстың сомасы; істе — сұралған сома", ru: "В тенге: сумма одной выплаты, договора или расхода; в деле — запрошенная сумма", en: "In tenge: one payment, the contract or the spending. In a case, the requested sum"}}

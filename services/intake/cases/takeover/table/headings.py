@@ -24,7 +24,9 @@ from shared.tables.sheets import TableRow, UnreadableCell, is_blank
 from shared.texts.pasted_numbers import find_unbroken_iins
 
 MIN_HEADINGS = 2
-SUM_COLUMNS = ("sum", "paid")
+SUM_COLUMNS = ("sum", "paid", "further-paid", "unpaid-rest")
+MONTH_COLUMNS = ("paid-through", "period", "first-month", "last-month")
+COLUMNS_THAT_DECIDE_MONEY = (*SUM_COLUMNS, *MONTH_COLUMNS, "paid-on")
 THOUSANDS_PATTERN = re.compile(
     r"\b(тыс|млн|мың|thousands?)\w*\.? ?(of )?(т[еге]|₸|kzt|tenge)|\bв тысячах", re.IGNORECASE
 )
@@ -52,7 +54,7 @@ class MatchedHeadings(SheetHeadings):
         parts = {column.part_of: format_cell_address(at, self.row) for at, column in self.columns.items()}
         for position, column in self.columns.items():
             cell = format_cell_address(position, self.row)
-            if column.reads and first_cells.setdefault(column.code, cell) != cell:
+            if column.reads and column.code != "further-paid" and first_cells.setdefault(column.code, cell) != cell:
                 yield cell, refusals.ColumnMatchedTwice(other=first_cells[column.code])
             if column.code in parts:
                 yield cell, BothCombinedAndSplitColumnsPresent(other=parts[column.code])

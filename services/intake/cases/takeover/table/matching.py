@@ -1,7 +1,7 @@
 """What a user says about a table, and what the reader found in it."""
 
 from decimal import Decimal
-from typing import Annotated
+from typing import Annotated, Literal, NamedTuple
 
 from pydantic import BaseModel, ConfigDict, Field
 
@@ -10,6 +10,8 @@ from services.intake.cases.takeover.table.vocabulary import ChoiceField
 LEAVE_OUT = "-"
 MAX_MATCHED_TEXT_LENGTH = 300
 MatchedText = Annotated[str, Field(max_length=MAX_MATCHED_TEXT_LENGTH)]
+Answer = Literal["no-bearing", "paid", "unpaid", "ended", "paid-only", "leave-out"]
+Topic = Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "spending"]
 
 
 class SheetMatching(BaseModel):
@@ -33,6 +35,9 @@ class TableMatching(BaseModel):
     values: dict[ChoiceField, dict[MatchedText, MatchedText]] = Field(
         {}, description="The code for a cell's text. An empty code reads it as empty, and `-` leaves its rows out"
     )
+    answers: dict[MatchedText, Answer] = Field(
+        {}, description="By the `id` of a question, of one of its texts, or of a row. The narrowest answer counts"
+    )
 
     def get_sheet(self, name: str) -> SheetMatching:
         common, own = (self.sheets.get(key, SheetMatching()) for key in ("", name))
@@ -46,6 +51,7 @@ class MatchedColumn(BaseModel):
     heading: str
     example: str = Field(description="The start of its first value")
     meaning: str = Field(description="Empty if the column is not read", examples=["paid-through"])
+    is_guess: bool = Field(False, description="It decides about money, and its heading only resembles the meaning")
 
 
 class MatchedSheet(BaseModel):
@@ -77,15 +83,38 @@ class TableFinding(BaseModel):
     params: dict[str, object] = {}
 
 
+class QuestionSource(BaseModel):
+    """A part of a sheet that the reader does not understand."""
+
+    topic: Topic
+    sheet: str
+    column: str = Field("", description="The letter of an unread column")
+    heading: str = ""
+    lines: list[str] = Field([], description="Of `titles`: the sheet's name, and the text above and below its table")
+
+
+class Note(NamedTuple):
+    """What one row contributes to a question. While it `is_alarming` and unanswered, it can block the import."""
+
+    question: str
+    text: str
+    answer: Answer | None
+    is_alarming: bool
+
+
 class ReadRow(BaseModel):
     """`fields` are those of a `TakeoverRow`, not yet validated. `paid` is a sum that they must add up to.
 
-    `mentions_end` says that a note or a title speaks of a refusal, a stop, a death or a move.
+    `effect` is what the user's answers have done to the row.
     """
 
+    id: str = ""
     fields: dict[str, object]
     paid: Decimal | None = None
-    mentions_end: bool = False
+    has_errors: bool = False
+    is_one_time: bool = False
+    notes: list[Note] = []
+    effect: Answer | None = None
 
 
 class ReadTable(BaseModel):
@@ -97,6 +126,7 @@ class ReadTable(BaseModel):
     rows: list[bytes] = []
     sheets: list[MatchedSheet] = []
     values: list[MatchedValue] = []
+    questions: dict[str, QuestionSource] = {}
     problems: list[TableFinding] = []
     left_out: dict[str, list[int]] = {}
     unused_matches: list[tuple[ChoiceField, str]] = []

@@ -35,11 +35,20 @@ def is_record(row: TableRowReader, sum_so_far: Decimal) -> bool:
         if _has_day_or_month(row):
             row.add_error("sum", refusals.TotalOrRecord())
         return False
+    if row.row.has_saved_results and row.cells.keys() <= {*SUM_COLUMNS, "position"}:
+        return False
     if row.cells.keys() <= set(SUM_COLUMNS) and _is_total(row, sum_so_far):
         return False
     has_values = any(re.search("[0-9]", str(row.cells.get(code, ""))) for code in (*SUM_COLUMNS, "account", "iin"))
     has_values |= any(isinstance(row.cells.get(code), UnreadableCell) for code in (*SUM_COLUMNS, "iin"))
     return people.is_person_row(row) if has_values or has_date(row) or _names_person(row) else False
+
+
+def is_remark(row: TableRowReader) -> bool:
+    """Return whether a row that is no record has words of its own, unlike a total or repeated headings."""
+    texts = {at: get_cell_text(row.row, at) for at in range(len(row.row.cells))}
+    own = [text for at, text in texts.items() if text != get_cell_text(row.headings.row, at)]
+    return any(map(str.isalpha, "".join(own))) and not any(map(_TOTAL_PATTERN.match, own))
 
 
 def has_date(row: TableRowReader) -> bool:

@@ -1,37 +1,31 @@
-"""Checks the rows that were read from a table, and puts every problem at its sheet, row and column."""
+"""Builds and confirms a table's preview, which puts every problem at its sheet, row and column."""
 
 import re
-from collections import deque
-from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
-from typing import NamedTuple
-
-from pydantic import TypeAdapter, ValidationError
+from collections.abc import Iterator, Mapping
+from itertools import chain
 
 from services.intake.cases.takeover import handlers
-from services.intake.cases.takeover.checking import CheckedRow
-from services.intake.cases.takeover.commands import ImportedFile
 from services.intake.cases.takeover.refusals import ImportHasWrongRows
 from services.intake.cases.takeover.results import CheckResult, RowFinding
-from services.intake.cases.takeover.rows import TakeoverRow
 from services.intake.cases.takeover.schemas import describe_finding, list_budget_charges, list_totals
 from services.intake.cases.takeover.table import refusals
 from services.intake.cases.takeover.table.catalogue import list_titles_by_code
-from services.intake.cases.takeover.table.choices import Catalogue
+from services.intake.cases.takeover.table.checking import CheckedTable, UploadedTable, check_table
 from services.intake.cases.takeover.table.headings import load_table_definition
+from services.intake.cases.takeover.table.listing import list_rows
 from services.intake.cases.takeover.table.matching import ReadRow, ReadTable, TableFinding
-from services.intake.cases.takeover.table.schemas import TablePreview, TableProblem
+from services.intake.cases.takeover.table.questions import QuestionCollector
+from services.intake.cases.takeover.table.schemas import RowFilter, TablePreview, TableProblem
 from services.intake.cases.takeover.table.vocabulary import CHOICE_FIELDS
 from shared.identity.digests import compute_keyed_digest
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.tables.check import TableErrorWithLocation, TableValidationResult
+from shared.tables.check import TableErrorWithLocation
 from shared.tables.remarks import SkippedRows, render_remark
 from shared.texts.languages import Language
 from shared.texts.texts import load_problem_texts, render_field_error_text, render_problem_text
 from shared.web.commands import ActorContext
 from shared.web.table_uploads import build_remarks_on_unread_parts
 
-_TYPED_ROW: TypeAdapter[TakeoverRow] = TypeAdapter(TakeoverRow)
 _COLUMNS_BY_FIELD = {
     "number": ("iin",),
     "name": ("surname", "name"),
@@ -46,72 +40,6 @@ _COLUMNS_BY_FIELD = {
     "last_month": ("period", "last-month"),
 }
 """The columns that a field can come from, where they are not named like it. The last one that a sheet has counts."""
-
-
-class UploadedTable(NamedTuple):
-    """A file after reading. `outcome` and `found` hold the problems that the reader saw."""
-
-    file: ImportedFile
-    catalogue: Catalogue
-    outcome: TableValidationResult
-    found: ReadTable
-
-
-class CheckedTable(NamedTuple):
-    """`problems` and `warnings` concern the cells that do not fit a typed row."""
-
-    result: CheckResult
-    problems: list[TableFinding]
-    warnings: list[TableFinding]
-
-
-@dataclass
-class _RowTyper:
-    """Turns read rows into typed ones, and remembers what else the table says until each has been checked."""
-
-    problems: list[TableFinding] = field(default_factory=list)
-    warnings: list[TableFinding] = field(default_factory=list)
-    _unchecked: deque[ReadRow] = field(default_factory=deque)
-
-    def iter_typed_rows(self, rows: Iterable[bytes]) -> Iterator[TakeoverRow]:
-        for read in map(ReadRow.model_validate_json, rows):
-            if row := self._validate_row(read):
-                self._unchecked.append(read)
-                yield row
-
-    def _validate_row(self, read: ReadRow) -> TakeoverRow | None:
-        """Old tables are full of local phone numbers, which are not worth refusing a row for."""
-        place = {"sheet": read.fields.get("sheet", ""), "row": read.fields["row"]}
-        try:
-            return _TYPED_ROW.validate_python(read.fields)
-        except ValidationError as invalid:
-            errors = [error for error in invalid.errors() if error["loc"][1] != "phone"]
-        for error in errors:
-            params = {name: str(value) for name, value in error.get("ctx", {}).items() if name != "error"}
-            finding = {"column": error["loc"][1], "code": error["type"], "params": params}
-            self.problems.append(TableFinding.model_validate(place | finding))
-        if errors:
-            return None
-        warning = {"column": "phone", "code": refusals.PhoneNotKept.code()}
-        self.warnings.append(TableFinding.model_validate(place | warning))
-        return _TYPED_ROW.validate_python(read.fields | {"phone": None})
-
-    def compare_with_table(self, checked: CheckedRow) -> None:
-        """Call this for every typed row, in their order."""
-        read, is_new = self._unchecked.popleft(), checked.is_new
-        if is_new and read.paid not in (None, checked.paid):
-            checked.problems.append(refusals.PaidSumDisagrees(sum=f"{checked.paid:.2f}").attach_to_field("/paid"))
-        if read.mentions_end and is_new and checked.due:
-            checked.problems.append(refusals.DueDespiteEnd().attach_to_field("/sum"))
-        elif read.mentions_end:
-            checked.warnings.append(refusals.RowMentionsEnd())
-
-
-async def check_table(work: UnitOfWork, acting: ActorContext, provider: str, table: UploadedTable) -> CheckedTable:
-    typer = _RowTyper()
-    rows = typer.iter_typed_rows(table.found.rows)
-    result = await handlers.check_import(work, acting, provider, table.file, rows, typer.compare_with_table)
-    return CheckedTable(result, [*table.found.problems, *typer.problems], typer.warnings)
 
 
 def _compute_preview_digest(secret: bytes, table: UploadedTable, result: CheckResult) -> str:
@@ -131,12 +59,27 @@ async def confirm_table(
     return await handlers.start_import(work, acting, provider, table.file, checked.result)
 
 
-def build_table_preview(table: UploadedTable, checked: CheckedTable, secret: bytes, language: Language) -> TablePreview:
+def build_table_preview(
+    table: UploadedTable, checked: CheckedTable, secret: bytes, language: Language, show: RowFilter, page: int
+) -> TablePreview:
     result, found, locator = checked.result, table.found, _ProblemLocator(table.found, language)
     problems = [*map(locator.describe_cell_error, table.outcome.problems), *map(locator.describe, checked.problems)]
-    problems += map(locator.describe_row_finding, result.problems)
+    for finding in result.problems:
+        problems.append(locator.describe_row_finding(finding))
+        problems[-1].is_question = finding.refused in checked.unanswered
+    collector = QuestionCollector(table)
+    outcomes = []
+    for read, outcome in zip(map(ReadRow.model_validate_json, found.rows), checked.outcomes, strict=True):
+        is_waiting = collector.add_row(read, outcome) and outcome.state == "new"
+        outcomes.append(outcome._replace(state="question") if is_waiting else outcome)
+    questions = collector.build_questions()
+    guesses = list(locator.iter_guessed_columns())
     warnings = [*map(locator.describe, checked.warnings), *map(locator.describe_row_finding, result.warnings)]
     warnings += (locator.describe_unused_match(*unused) for unused in found.unused_matches if found.sheets)
+    warnings += (
+        one.model_copy(update={"is_question": True})
+        for one in chain(guesses, map(locator.describe, collector.warnings))
+    )
     choices = {str(name): list_titles_by_code(table.catalogue, name, language) for name in CHOICE_FIELDS}
     return TablePreview(
         digest=_compute_preview_digest(secret, table, result) if result.new_rows and not problems else None,
@@ -146,6 +89,9 @@ def build_table_preview(table: UploadedTable, checked: CheckedTable, secret: byt
         problems=sorted(problems, key=locator.get_sort_key),
         warnings=sorted(warnings, key=locator.get_sort_key),
         remarks=[*_iter_remarks_on_choices(found, language), *build_remarks_on_unread_parts(table.outcome, language)],
+        questions=questions,
+        unanswered=len(guesses) + sum(one.is_open for one in questions) + sum(one.is_guess for one in found.values),
+        **list_rows(table, outcomes, choices, show, page)._asdict(),
         sheets=found.sheets,
         values=found.values,
         choices={"column": locator.titles} | choices,
@@ -180,6 +126,13 @@ class _ProblemLocator:
     def describe_row_finding(self, finding: RowFinding) -> TableProblem:
         described = describe_finding(finding, self.language)
         return self.locate(described.field, dict(described))
+
+    def iter_guessed_columns(self) -> Iterator[TableProblem]:
+        for sheet in self.sheets.values():
+            for column in (one for one in sheet.columns if one.is_guess and sheet.rows):
+                guess = refusals.ColumnIsGuess(meaning=self.titles[column.meaning])
+                place = {"sheet": sheet.name, "row": None, "column": column.letter, "heading": column.heading}
+                yield TableProblem.model_validate({**place, **self._render(guess.code(), guess.params)})
 
     def describe_unused_match(self, name: str, text: str) -> TableProblem:
         unused = refusals.MatchedTextNotFound(column=self.titles[name], text=text)

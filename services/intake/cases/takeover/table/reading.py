@@ -8,7 +8,7 @@ from pathlib import Path
 from openpyxl.utils import get_column_letter
 from openpyxl.utils.cell import range_boundaries
 
-from services.intake.cases.takeover.table import cells, headings, refusals
+from services.intake.cases.takeover.table import headings, refusals
 from services.intake.cases.takeover.table.choices import Catalogue, ValueMatcher
 from services.intake.cases.takeover.table.matching import (
     MatchedColumn,
@@ -18,10 +18,12 @@ from services.intake.cases.takeover.table.matching import (
     TableFinding,
     TableMatching,
 )
-from services.intake.cases.takeover.table.other_rows import has_date, is_record, parse_quietly
+from services.intake.cases.takeover.table.notes import SheetNotes, quote_row
+from services.intake.cases.takeover.table.other_rows import has_date, is_record, is_remark, parse_quietly
 from services.intake.cases.takeover.table.records import RecordReader
 from services.intake.cases.takeover.table.vocabulary import load_vocabulary
 from shared.refusal import Refused
+from shared.tables.cells import CellValue
 from shared.tables.check import ProgressCallback, TableChecker, TableValidationResult, ignore_progress
 from shared.tables.headings import (
     MAX_ROWS_TO_SEARCH_FOR_HEADER,
@@ -29,18 +31,13 @@ from shared.tables.headings import (
     format_cell_address,
     is_template_help_row,
 )
-from shared.tables.placeholders import is_placeholder_for_no_value
 from shared.tables.refusals import MergedCells, RowAboveHeadings, TooManyRows
 from shared.tables.rows import TableRowReader
-from shared.tables.sheets import TableRow, TableSheet
+from shared.tables.sheets import TableRow, TableSheet, UnreadableCell
 
 MAX_EXAMPLE_LENGTH = 40
 MAX_LISTED_VALUES = 500
-_COUNTED_ROW = ReadRow(fields={})
-"""Stands for a record that is not imported, so that it is not also reported as a skipped note."""
-_GIVEN_HELP_PATTERN = re.compile(
-    r"(?<!не )(?<!быть )(?<!будет )\b(оказан|выплачен|выдан|көрсетілген|төленген|(?<!not )(given|paid))", re.IGNORECASE
-)
+_UNNAMED_SHEET_PATTERN = re.compile(r"((лист|парақ|sheet) ?[0-9]*)?", re.IGNORECASE)
 
 
 def read_office_table(
@@ -53,7 +50,7 @@ def read_office_table(
 ) -> TableValidationResult:
     """Write a `ReadTable` to `into`. Its rows are there also if others have problems, so that all can be checked."""
     reader = _OfficeTableReader(ValueMatcher(catalogue, matching), max_rows, progress)
-    rows = [row.model_dump_json().encode() for row in reader.read_file(file) if row is not _COUNTED_ROW]
+    rows = [row.model_dump_json(exclude_defaults=True).encode() for row in reader.read_file(file)]
     reader.found.rows = rows if reader.records <= max_rows else []
     reader.found.values = list(islice(reader.matcher.seen.values(), MAX_LISTED_VALUES))
     reader.found.unused_matches = reader.matcher.list_unused_matches()[:MAX_LISTED_VALUES]
@@ -62,11 +59,15 @@ def read_office_table(
 
 
 class _OfficeTableReader(TableChecker[ReadRow]):
+    reads_workbook_as_shown = True
+    _notes: SheetNotes
+
     def __init__(self, matcher: ValueMatcher, max_rows: int, progress: ProgressCallback) -> None:
         super().__init__(headings.load_table_definition(), self._read_row, progress)
         self.matcher, self.max_rows, self.found, self.records = matcher, max_rows, ReadTable(), 0
         self._headings: SheetHeadings | None = None
-        self._is_sheet_of_given_help = self._title_mentions_end = self._subtitle_mentions_end = False
+        self._merged_notes: dict[tuple[int, int], int] = {}
+        self._running_notes: dict[int, tuple[int, CellValue | UnreadableCell]] = {}
         self._merged_by_row: dict[int, list[int]] = {}
         self._missing: set[tuple[str, str]] = set()
         self._used_keys: set[str] = set()
@@ -96,6 +97,8 @@ class _OfficeTableReader(TableChecker[ReadRow]):
     def parse_rows(self, sheet: TableSheet, sheet_headings: SheetHeadings) -> Iterator[ReadRow]:
         """Totals and notes are often merged across a row, so such a range is refused only in a record."""
         others, self._merged_by_row = [], {}
+        self._merged_notes.clear()
+        self._running_notes.clear()
         for cell_range in sheet.merged:
             left, top, right, bottom = (bound or 0 for bound in range_boundaries(cell_range))
             if top == bottom > sheet_headings.row.number:
@@ -103,7 +106,9 @@ class _OfficeTableReader(TableChecker[ReadRow]):
                 self._merged_by_row.setdefault(top, []).extend(covered)
             else:
                 others.append(cell_range)
-        return super().parse_rows(sheet._replace(merged=tuple(others)), sheet_headings)
+                self._merged_notes[top, left - 1] = bottom
+        yield from super().parse_rows(sheet._replace(merged=tuple(others)), sheet_headings)
+        self._notes.end_sheet()
 
     def _open_sheet(self, sheet: TableSheet) -> TableSheet | None:
         """Find the sheet's headings. Return None if the user leaves the sheet out."""
@@ -123,15 +128,21 @@ class _OfficeTableReader(TableChecker[ReadRow]):
             if joined := below and headings.join_subheadings(header, below[0]):
                 top[header.number - 1 : header.number + 1] = TableRow(header.number, ()), joined
                 header = joined
-            self._match_columns(header, top[header.number :], chosen.columns)
-            self._read_titles(name, top[: header.number - 1])
+            dismissed = self._match_columns(header, top[header.number :], chosen.columns)
+            above = top[: header.number - 1]
+            self._check_titles(above)
+            titles = [] if named or _UNNAMED_SHEET_PATTERN.fullmatch(name) else [name]
+            titles += filter(None, map(quote_row, above))
+            self._notes = SheetNotes(sheet, titles, dismissed, self.matcher, self.found.questions)
         return sheet._replace(rows=chain(top, sheet.rows))
 
-    def _match_columns(self, header: TableRow, below: Sequence[TableRow], chosen: dict[str, str]) -> None:
+    def _match_columns(self, header: TableRow, below: Sequence[TableRow], chosen: dict[str, str]) -> set[int]:
+        """Return the positions of the columns that the user chose not to read."""
         width = max(len(row.cells) for row in (header, *below))
         self._used_keys |= {key for key in chosen if headings.find_positions(header, key, width)}
         columns = headings.match_columns(header, chosen, width)
         self._headings, self._missing = headings.MatchedHeadings(self.table, header, columns), set()
+        confirmed = {at for key in chosen for at in headings.find_positions(header, key, width)}
         records = [row for row in below if not row.contains_only_column_numbers]
         for at in range(width):
             example = next(filter(None, (headings.get_cell_text(row, at) for row in records)), "")
@@ -142,44 +153,61 @@ class _OfficeTableReader(TableChecker[ReadRow]):
                     example=example.removesuffix(" 00:00:00")[:MAX_EXAMPLE_LENGTH],
                     meaning=columns[at].code if at in columns else "",
                 )
+                is_certain = at in confirmed or self.table.find_column(heading)
+                column.is_guess = column.meaning in headings.COLUMNS_THAT_DECIDE_MONEY and not is_certain
                 self.found.sheets[-1].columns.append(column)
+        return confirmed - columns.keys()
 
-    def _read_titles(self, name: str, titles: Sequence[TableRow]) -> None:
+    def _check_titles(self, titles: Sequence[TableRow]) -> None:
         assert self._headings
-        self._is_sheet_of_given_help = bool(_GIVEN_HELP_PATTERN.search(name))
-        self._title_mentions_end = cells.mentions_end(name, *(cell for title in titles for cell in title.cells))
-        self._subtitle_mentions_end = False
         for title in titles:
             row = TableRowReader(self.sheet, title, self._headings)
             if has_date(row) and parse_quietly(row, "sum") and "iin" not in row.cells:
                 self.record_table_error(self.sheet, format_cell_address(0, title), RowAboveHeadings())
             for at, cell in enumerate(map(str, title.cells)):
-                self._is_sheet_of_given_help |= bool(_GIVEN_HELP_PATTERN.search(cell))
                 if headings.THOUSANDS_PATTERN.search(cell):
                     self.record_table_error(self.sheet, format_cell_address(at, title), refusals.SumsNotInTenge())
 
     def _read_row(self, row: TableRowReader) -> ReadRow | None:
         sheet = self.found.sheets[-1]
-        if not is_record(row, sheet.sum):
-            self._subtitle_mentions_end = cells.mentions_end(*row.row.cells)
+        if is_set_aside := row.row.set_aside:
+            row.row = row.row._replace(set_aside=False)
+        self._spread_merged_notes(row)
+        if self._names_only_settlement(row) or not is_record(row, sheet.sum):
+            if is_remark(row):
+                self._notes.add_line(quote_row(row.row))
+            else:
+                self._notes.end_section()
             return None
         self.records += 1
         if self.records > self.max_rows:
             raise TooManyRows(rows=self.max_rows)
-        record = RecordReader(row, self.matcher, sheet.defaults, self._is_sheet_of_given_help)
+        self._notes.begin_record()
+        record = RecordReader(row, self.matcher, sheet.defaults, self._notes.place)
         for position in self._merged_by_row.get(row.row.number, ())[:1]:
             row.add_error_at(position, MergedCells())
         read = record.read()
-        if record.is_left_out:
+        self._notes.annotate(read, record, is_set_aside=is_set_aside)
+        if read.effect == "leave-out":
             row.clear_errors()
             self.found.left_out.setdefault(sheet.name, []).append(row.row.number)
-            return _COUNTED_ROW
+            return read
         sheet.rows, sheet.sum = sheet.rows + 1, sheet.sum + (record.values.get("sum") or 0)
         for column, refused in record.missing:
             self._refuse_sheet_once(row, column, refused)
-        if read:
-            read.mentions_end = self._title_mentions_end or self._subtitle_mentions_end or _has_note_about_end(row)
-        return read or _COUNTED_ROW
+        return read
+
+    def _names_only_settlement(self, row: TableRowReader) -> bool:
+        """In the column of names, a settlement of two words would pass for a person."""
+        return len(row.cells) == 1 and bool(self.matcher.find_code("settlement", quote_row(row.row)))
+
+    def _spread_merged_notes(self, row: TableRowReader) -> None:
+        """An unread cell that is merged over several rows is about each of them."""
+        number = row.row.number
+        for position, cell in row.extra_cells.items():
+            if bottom := self._merged_notes.get((number, position)):
+                self._running_notes[position] = bottom, cell
+        row.extra_cells |= {at: cell for at, (bottom, cell) in self._running_notes.items() if number <= bottom}
 
     def _refuse_sheet_once(self, row: TableRowReader, column: str, refused: Refused) -> None:
         """Report what a sheet lacks at the first row that needs it."""
@@ -187,13 +215,3 @@ class _OfficeTableReader(TableChecker[ReadRow]):
             self._missing.add((column, refused.code()))
             finding = TableFinding(sheet=row.sheet or "", row=row.row.number, column=column, code=refused.code())
             self.found.problems.append(finding)
-
-
-def _has_note_about_end(row: TableRowReader) -> bool:
-    """A filled cell also counts if its heading names an end, as «Дата смерти» does."""
-    notes = [row.cells.get("step")]
-    for at in range(len(row.row.cells)):
-        text = "" if at in row.headings.columns else headings.get_cell_text(row.row, at)
-        if text and not (is_placeholder_for_no_value(text) or cells.says_nothing_was_paid(text)):
-            notes += text, headings.get_cell_text(row.headings.row, at)
-    return cells.mentions_end(*notes)

@@ -9,30 +9,35 @@ from typing import Any
 
 from services.intake.cases.takeover.table import cells, refusals
 from services.intake.cases.takeover.table.choices import Service, ValueMatcher
-from services.intake.cases.takeover.table.headings import get_cell_text
+from services.intake.cases.takeover.table.headings import MONTH_COLUMNS, get_cell_text
 from services.intake.cases.takeover.table.matching import LEAVE_OUT, ReadRow
 from services.intake.cases.takeover.table.vocabulary import CHOICE_FIELDS, ChoiceField
 from shared.refusal import Refused
 from shared.tables import people
+from shared.tables.cells import CellValue
+from shared.tables.placeholders import is_placeholder_for_no_value
 from shared.tables.refusals import EmptyCell
 from shared.tables.rows import TableRowReader
+from shared.tables.sheets import UnreadableCell, is_blank
 
 _UNTIL_PATTERN = re.compile(r"(?!.*(включ|inclu)).*\b(до|until|up to)\b", re.IGNORECASE)
 _NUMBER_AND_DAY_PATTERN = re.compile(r"\D*?(?:([^\s№]*[0-9][^\s,]*),? )?от (.+)")
 _COLUMNS_THAT_CONTRADICT_KIND = {"case": ("decided-on", "paid", "paid-on"), "spending": ("iin",)}
+_COLUMNS_THAT_A_GRANT_IGNORES = ("step", "reached-on", "reference")
 
 
 @dataclass
 class RecordReader:
     """Reads one row. Errors go to `row`, and the columns that the whole sheet lacks go to `missing`.
 
-    `is_sheet_of_given_help` says that the sheet's name or title calls its help paid.
+    `place` is the subtitle above the row. `unused_cells` are in known columns, but mean nothing for this row.
     """
 
     row: TableRowReader
     matcher: ValueMatcher
     defaults: dict[ChoiceField, str]
-    is_sheet_of_given_help: bool
+    place: str
+    unused_cells: dict[int, CellValue | UnreadableCell] = field(default_factory=dict)
     missing: list[tuple[str, Refused]] = field(default_factory=list)
     codes: dict[ChoiceField, str] = field(default_factory=dict)
     values: dict[str, Any] = field(default_factory=dict)
@@ -41,13 +46,20 @@ class RecordReader:
     def is_left_out(self) -> bool:
         return LEAVE_OUT in self.codes.values()
 
-    def read(self) -> ReadRow | None:
-        """Return None if the row has an error or is left out."""
+    @property
+    def lacks_proof_of_payment(self) -> bool:
+        if self._has_column("paid-on"):
+            return not (self.values.get("paid-on") or self._has_error("paid-on"))
+        return not (self.values.get("paid") or "kind" in self.codes)
+
+    def read(self) -> ReadRow:
+        """Read as much as possible also after an error, so that one preview names all that the sheet lacks."""
         self._read_cells()
         self._match_values()
-        service = None if self.is_left_out else self._find_service()
-        if service is None or (kind := self._find_kind(service)) is None:
-            return None
+        services = self._list_possible_services()
+        kind = self._find_kind(services)
+        if len(services) > 1 and (kind not in ("benefit", "help") or "benefit" in self.codes):
+            self._ask_for("service")
         for code in _COLUMNS_THAT_CONTRADICT_KIND.get(kind, ()):
             if self.values.get(code):
                 self.row.add_error(code, refusals.ValueContradictsKind())
@@ -58,26 +70,63 @@ class RecordReader:
             "contract": self._read_contract,
             "spending": self._read_spending,
         }
-        fields = readers[kind]() | ({} if kind == "spending" else self._read_person(service))
-        if self.row.errors or self.missing:
-            return None
-        fields |= {"kind": kind, "procedure": service.code, "sheet": self.row.sheet or "", "row": self.row.row.number}
-        stated = {name: value for name, value in fields.items() if value not in (None, "") or name == "paid_through"}
-        return ReadRow(fields=stated, paid=self.values.get("paid") if kind in ("benefit", "help") else None)
+        fields = readers[kind]()
+        if kind != "spending":
+            self._find_settlement(services, kind)
+            fields |= self._read_person(may_be_firm=any(service.has_contracts for service in services))
+        self._collect_unused_cells(kind)
+        procedure = services[0].code if len(services) == 1 else None
+        fields |= {"kind": kind, "procedure": procedure, "sheet": self.row.sheet or "", "row": self.row.row.number}
+        return ReadRow(
+            fields={name: value for name, value in fields.items() if value not in (None, "") or name == "paid_through"},
+            paid=self.values.get("paid") if kind in ("benefit", "help") else None,
+            has_errors=bool(self.row.errors or self.missing),
+            is_one_time=kind == "help",
+        )
+
+    def _collect_unused_cells(self, kind: str) -> None:
+        unused = [] if kind in ("case", "spending") else list(_COLUMNS_THAT_A_GRANT_IGNORES)
+        unused += ["step"] if kind == "spending" else []
+        unused += MONTH_COLUMNS if kind == "contract" else ["unpaid-rest"]
+        if any(map(str.isalpha, str(self.row.cells.get("position", "")))):
+            unused.append("position")
+        for code in self.row.cells.keys() & unused:
+            self.unused_cells[self.row.headings.get_column_position(code)] = self.row.cells[code]
 
     def _read_cells(self) -> None:
+        for code, cell in self.row.cells.items():
+            if isinstance(cell, str) and cell.startswith("###"):
+                self.row.cells[code] = UnreadableCell(refusals.CellShowsHashes)
+        paid_on = self.row.cells.get("paid-on")
+        if isinstance(paid_on, str) and not (re.search("[0-9]", paid_on) or is_placeholder_for_no_value(paid_on)):
+            self.unused_cells[self.row.headings.get_column_position("paid-on")] = self.row.cells.pop("paid-on")
         decision = self.row.cells.get("decided-on")
         if both := isinstance(decision, str) and _NUMBER_AND_DAY_PATTERN.fullmatch(decision[:200].strip()):
             self.values["decision-number"], self.row.cells["decided-on"] = both.groups()
         self.values |= self.row.read_values([column for column in self.row.headings.columns.values() if column.reads])
+        if "further-paid" in self.values:
+            self._add_further_payments()
+
+    def _add_further_payments(self) -> None:
+        """Several columns may have this meaning, such as one for each tranche."""
+        for position, cell in enumerate(self.row.row.cells):
+            column = self.row.headings.columns.get(position)
+            if column and column.code == "further-paid" and not is_blank(cell):
+                try:
+                    if isinstance(cell, UnreadableCell):
+                        raise cell.refused
+                    if str(cell).startswith("###"):
+                        raise refusals.CellShowsHashes
+                    self.values["paid"] = (self.values.get("paid") or 0) + (people.amount(cell) or 0)
+                except Refused as refused:
+                    self.row.add_error_at(position, refused)
 
     def _match_values(self) -> None:
         for name in CHOICE_FIELDS:
             column = "rural-district" if name == "settlement" and self.values.get("rural-district") else name
             text = self.values.get(column) if self.matcher.catalogue.choices[name] else None
             if name == "step" and text and self.values.get("decided-on"):  # A status can only leave the row out.
-                may_leave_out = cells.mentions_end(text) or self.matcher.is_chosen(name, text)
-                if may_leave_out and self.matcher.match(name, text) == LEAVE_OUT:
+                if self.matcher.is_chosen(name, text) and self.matcher.match(name, text) == LEAVE_OUT:
                     self.codes[name] = LEAVE_OUT
                 continue
             code = self.matcher.match(name, text) if text else ""
@@ -86,7 +135,7 @@ class RecordReader:
             if code is None:
                 self._refuse(column, refusals.ValueNotMatched())
 
-    def _find_service(self) -> Service | None:
+    def _list_possible_services(self) -> list[Service]:
         """A row need not name its service if only one can have its benefit, its step or its kind."""
         services, kind = list(self.matcher.catalogue.services), self.codes.get("kind")
         for name in ("service", "benefit", "step"):
@@ -96,13 +145,10 @@ class RecordReader:
             services = [one for one in services if not one.is_for_lists] or services
         if kind in ("contract", "benefit", "help"):
             services = [one for one in services if one.has_contracts == (kind == "contract")] or services
-        services = [one for one in services if one.is_in_force] or services
-        if len(services) != 1:
-            self._ask_for("service")
-        return services[0] if len(services) == 1 else None
+        return [one for one in services if one.is_in_force] or services
 
-    def _find_kind(self, service: Service) -> str | None:
-        """One-time help is taken as paid only if the table says so."""
+    def _find_kind(self, services: list[Service]) -> str:
+        """While the service or the benefit is unknown, the sheet's columns suggest what else to ask for."""
         values = self.values
         if kind := self.codes.get("kind"):
             return kind
@@ -111,21 +157,36 @@ class RecordReader:
         is_granted = any(values.get(code) for code in ("decided-on", "paid", "paid-on", "paid-through"))
         if not is_granted and ("step" in values or "step" in self.codes or "received-on" in values):
             return "case"
-        if service.has_contracts:
+        if all(service.has_contracts for service in services):
             return "contract"
-        benefits = self.matcher.find_choices("benefit", self._require_code("benefit") or "")
-        if "paid-through" in values or any(one.is_recurring for one in benefits if one.service == service.code):
+        codes = {service.code for service in services}
+        benefits = [
+            one for one in self.matcher.find_choices("benefit", self.codes.get("benefit", "")) if one.service in codes
+        ]
+        if "paid-through" in values or any(one.is_recurring for one in benefits):
             return "benefit"
-        if values.get("paid-on") or values.get("paid") or self.is_sheet_of_given_help:
-            return "help"
-        self._ask_for("kind")
-        return None
+        if not benefits and any(map(self._has_column, MONTH_COLUMNS)):
+            return "benefit"
+        may_be_contract = any(service.has_contracts for service in services) and not self._has_column("benefit")
+        return "contract" if may_be_contract and any(map(self._has_column, ("paid", "title"))) else "help"
 
-    def _read_person(self, service: Service) -> dict[str, object]:
+    def _find_settlement(self, services: list[Service], kind: str) -> None:
+        """A row without other errors is left to the check against its own edition."""
+        fitting = [one for one in services if kind == "case" or one.has_contracts == (kind == "contract")]
+        if self.values.get("settlement") or self.values.get("rural-district"):
+            return
+        if not any(service.needs_settlement for service in fitting):
+            return
+        if self.place and (code := self.matcher.match("settlement", self.place)):
+            self.codes["settlement"] = code
+        if "settlement" not in self.codes and not self.place and (self.row.errors or self.missing):
+            self._refuse("settlement", refusals.ValueNotChosen())
+
+    def _read_person(self, *, may_be_firm: bool) -> dict[str, object]:
         values, account = self.values, self.values.get("account")
         parts = ("surname", "given-name") if self._has_column("surname") else ("name",)
         name = " ".join(filter(None, (*map(self._require, parts), values.get("patronymic"))))
-        if name and not service.has_contracts:
+        if name and not may_be_firm:
             name = self._try(parts[0], partial(people.name, name))
         is_place_coded = "settlement" in self.codes and not values.get("rural-district")
         place = None if is_place_coded else values.get("settlement")
@@ -190,14 +251,20 @@ class RecordReader:
     def _read_help(self) -> dict[str, object]:
         if people.words(self.values.get("paid-through", "")) and self._read_last_paid_month() is None:
             self.row.add_error("paid-through", refusals.ValueContradictsKind())
-        if (status := self.values.get("step")) and (cells.says_nothing_was_paid(status) or cells.mentions_end(status)):
-            self.row.add_error("step", refusals.ValueContradictsKind())
         own = {"benefit": self._require_code("benefit"), "sum": self._require("sum", "paid")}
         return self._read_decision() | own | {"paid_on": self.values.get("paid-on")}
 
     def _read_contract(self) -> dict[str, object]:
-        own = {"sum": self._require("sum"), "paid": self._require("paid"), "paid_on": self.values.get("paid-on")}
-        return self._read_decision() | own
+        whole = self._require("sum")
+        if whole and (rest := self.values.get("unpaid-rest")) is not None:
+            if self.values.get("paid") is None:
+                self.values["paid"] = whole - rest
+            if self.values["paid"] != whole - rest or rest > whole:
+                self.row.add_error("unpaid-rest", refusals.RestDisagrees())
+        paid = self.values.get("paid")
+        source = "unpaid-rest" if self._has_column("unpaid-rest") else "paid"
+        own = {"sum": whole, "paid": self._require(source) if paid is None else paid}
+        return self._read_decision() | own | {"paid_on": self.values.get("paid-on")}
 
     def _read_spending(self) -> dict[str, object]:
         return {
@@ -221,7 +288,8 @@ class RecordReader:
 
     def _ask_for(self, name: ChoiceField) -> None:
         """An unmatched value may be all that is missing, so it is reported alone."""
-        if not any(map(self._has_error, ("kind", "service", "benefit", "step"))):
+        telling = ("kind", "service", "benefit", "step") if name == "service" else ("kind", name)
+        if not any(self._has_error(code) for code in telling if self._has_column(code)):
             self._refuse(name, refusals.ValueNotChosen())
 
     def _try(self, code: str, read: Callable[[], object]) -> Any:
@@ -238,7 +306,7 @@ class RecordReader:
             self.missing.append((code, refused))
 
     def _has_column(self, code: str) -> bool:
-        return any(column.code == code for column in self.row.headings.columns.values())
+        return code in self.row.headings.codes
 
     def _has_error(self, code: str) -> bool:
         if not self._has_column(code):

@@ -1,6 +1,7 @@
 """Problems and warnings of an office's own tables."""
 
 from shared.refusal import Refused
+from shared.tables.people import RowHiddenOrStruckThrough
 from shared.tables.refusals import TableImportError
 
 
@@ -104,3 +105,39 @@ class RowMentionsEnd(TableImportError):
 
 class DueDespiteEnd(TableImportError):
     """Money would be paid under a row that mentions a refusal, a stop, a death or a move."""
+
+
+class RecordSetAside(RowHiddenOrStruckThrough, code="row-set-aside"):
+    """The row is hidden or struck through, so it is unclear whether the person should be included."""
+
+    @classmethod
+    def text_key(cls) -> str:
+        return "record-set-aside"
+
+
+class TextNotUnderstood(TableImportError):
+    """A warning: the text `text` stands with a row about money, and nobody has said what it means."""
+
+    param_names = ("text",)
+
+
+class PaymentNotShown(TableImportError):
+    """A warning: one-time help counts as paid, although its row has no day of payment."""
+
+
+class SpendingIsGuess(TableImportError):
+    """A warning: the sheet counts as spent money only because it names nobody."""
+
+
+class ColumnIsGuess(TableImportError):
+    """A warning: a column that decides about money is read as `meaning`, which its heading only resembles."""
+
+    param_names = ("meaning",)
+
+
+class RestDisagrees(TableImportError):
+    """What was paid and what is unpaid do not add up to the contract's sum."""
+
+
+class CellShowsHashes(TableImportError):
+    """The cell holds `########`, which a spreadsheet program shows in a column that is too narrow."""

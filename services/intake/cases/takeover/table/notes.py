@@ -1,0 +1,159 @@
+"""Collects what a sheet says beside the values that are read, so that the user can say what it means.
+
+No word decides anything here. An alarming one only keeps a program from importing the row without an answer.
+"""
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from datetime import date
+
+from openpyxl.utils import get_column_letter
+
+from services.intake.cases.takeover.table import cells
+from services.intake.cases.takeover.table.answers import apply_answers, compute_id
+from services.intake.cases.takeover.table.choices import ValueMatcher
+from services.intake.cases.takeover.table.headings import get_cell_text
+from services.intake.cases.takeover.table.matching import Answer, Note, QuestionSource, ReadRow, Topic
+from services.intake.cases.takeover.table.records import RecordReader
+from shared.tables.cells import CellValue, text
+from shared.tables.placeholders import is_placeholder_for_no_value
+from shared.tables.sheets import TableRow, TableSheet, UnreadableCell
+
+MAX_QUOTE_LENGTH = 500
+MAX_LINES_AROUND_TABLE = 100
+_GIVEN_HELP_PATTERN = re.compile(
+    r"(?<!не )(?<!быть )(?<!будет )\b(оказан|выплачен|выдан|көрсетілген|төленген|(?<!not )(given|paid))", re.IGNORECASE
+)
+"""Released programs import help under such a title as paid. They get a warning where others get a problem."""
+
+
+def quote_cell(cell: CellValue | UnreadableCell) -> str:
+    if cell is None or isinstance(cell, UnreadableCell):
+        return ""
+    written = f"{cell:%d.%m.%Y}" if isinstance(cell, date) else text(cell)
+    return written if len(written) <= MAX_QUOTE_LENGTH else written[:MAX_QUOTE_LENGTH] + "…"
+
+
+def quote_row(row: TableRow) -> str:
+    return quote_cell(" ".join(map(quote_cell, row.cells)))
+
+
+class SheetNotes:
+    """Pass it a sheet's rows in order. `dismissed` are the positions of the columns that the user chose not to read.
+
+    `place` is the latest subtitle that may name a settlement.
+    """
+
+    def __init__(
+        self,
+        sheet: TableSheet,
+        titles: Sequence[str],
+        dismissed: set[int],
+        matcher: ValueMatcher,
+        questions: dict[str, QuestionSource],
+    ) -> None:
+        self.place = ""
+        self._name = sheet.name or ""
+        self._comments = dict(sheet.comments)
+        self._dismissed = dismissed
+        self._matcher = matcher
+        self._answers = matcher.matching.answers
+        self._questions = questions
+        self._ids: dict[tuple[Topic, str], str] = {}
+        self._equal_rows = Counter[str]()
+        self._subtitles: list[Note] = []
+        self._spans_settlements = False
+        self._lines_since_record: list[str] = []
+        self._titles = self._build_note("titles", "", is_alarming=cells.mentions_end(*titles))
+        self._has_title_of_given_help = any(map(_GIVEN_HELP_PATTERN.search, titles))
+        questions[self._titles.question].lines = list(titles)
+
+    def add_line(self, line: str) -> None:
+        """A line is a subtitle if a record follows, and otherwise a footnote."""
+        self._lines_since_record.append(line)
+
+    def end_section(self) -> None:
+        """After a total, the subtitle may no longer apply. It is still asked about."""
+        self._subtitles = [note._replace(is_alarming=False) for note in self._subtitles]
+
+    def begin_record(self) -> None:
+        """A subtitle ends at the next settlement, unless it stood right above one."""
+        if not self._lines_since_record:
+            return
+        codes = {line: self._matcher.find_code("settlement", line) for line in self._lines_since_record}
+        named = [line for line, code in codes.items() if code]
+        unknown = [line for line, code in codes.items() if code is None]
+        self.place = (named or unknown or [self.place])[-1]
+        last = self._lines_since_record[-1]
+        self.end_section()
+        if others := [line for line in codes if line not in named or cells.mentions_end(line)]:
+            subtitle = quote_cell(" · ".join(others))
+            self._subtitles = [self._build_note("subtitle", subtitle, is_alarming=cells.mentions_end(last))]
+            self._spans_settlements = last in named
+        elif not self._spans_settlements:
+            self._subtitles = []
+        self._lines_since_record = []
+
+    def end_sheet(self) -> None:
+        comments = (quote_cell(comment) for of_row in self._comments.values() for comment in of_row)
+        self._questions[self._titles.question].lines += [*comments, *self._lines_since_record][:MAX_LINES_AROUND_TABLE]
+
+    def annotate(self, read: ReadRow, record: RecordReader, *, is_set_aside: bool) -> None:
+        """Give the row its id and its notes, and apply their answers."""
+        identity = compute_id(
+            self._name, *map(record.values.get, ("iin", "decided-on", "received-on", "date", "paid-on"))
+        )
+        self._equal_rows[identity] += 1
+        read.id = compute_id(identity, self._equal_rows[identity])
+        name = quote_cell(str(read.fields.get("name", "")))
+        notes = [self._titles, *self._subtitles, *self._iter_unread_cells(read, record)]
+        notes += (self._build_note("comment", quote_cell(one)) for one in self._comments.pop(record.row.row.number, ()))
+        if is_set_aside:
+            notes.append(self._build_note("set-aside", name, is_alarming=True))
+        if read.fields.get("kind") == "spending" and "kind" not in record.codes:
+            notes.append(self._build_note("spending", ""))
+        if own := self._answers.get(read.id):
+            notes = [note._replace(answer=own) for note in notes]
+        if read.is_one_time and record.lacks_proof_of_payment:
+            notes.append(self._ask_about_payment(record, name, notes))
+        read.notes = notes
+        apply_answers(read, {"leave-out"} if record.is_left_out else {note.answer for note in notes})
+
+    def _ask_about_payment(self, record: RecordReader, name: str, notes: list[Note]) -> Note:
+        """An answer about the row's own text, such as a status, goes before that for all rows."""
+        is_implied = "kind" in record.codes or record.values.get("paid") or self._has_title_of_given_help
+        note = self._build_note("payment", name, is_alarming=not is_implied)
+        telling: tuple[Answer, ...] = ("unpaid", "paid")
+        given = {one.answer for one in notes}
+        answer = next((one for one in telling if one in given), note.answer)
+        return note._replace(answer=answer if answer in (*telling, "leave-out") else None)
+
+    def _iter_unread_cells(self, read: ReadRow, record: RecordReader) -> Iterator[Note]:
+        row = record.row
+        for position, cell in sorted((row.extra_cells | record.unused_cells).items()):
+            if not (written := quote_cell(cell)).strip("-–— "):
+                continue
+            heading = get_cell_text(row.headings.row, position)
+            if column := row.headings.columns.get(position):
+                denies_payment = read.is_one_time and cells.says_nothing_was_paid(written)
+                is_alarming_status = column.code == "step" and (denies_payment or cells.mentions_end(written))
+                is_alarming = is_alarming_status or column.code == "paid-on"
+            else:
+                is_empty = is_placeholder_for_no_value(written) or cells.says_nothing_was_paid(written)
+                is_alarming = not is_empty and cells.mentions_end(written, heading)
+            letter = get_column_letter(position + 1)
+            note = self._build_note("column", written, letter, heading, is_alarming=is_alarming)
+            yield note._replace(answer=note.answer or "no-bearing") if position in self._dismissed else note
+
+    def _build_note(
+        self, topic: Topic, written: str, letter: str = "", heading: str = "", *, is_alarming: bool = False
+    ) -> Note:
+        if (question := self._ids.get((topic, letter))) is None:
+            question = compute_id(self._name, topic, heading or letter)
+            if question in self._questions:  # Another column has the same heading.
+                question = compute_id(question, letter)
+            self._ids[topic, letter] = question
+            self._questions[question] = QuestionSource(topic=topic, sheet=self._name, column=letter, heading=heading)
+        answer = self._answers.get(compute_id(question, written)) or self._answers.get(question)
+        return Note(question, written, answer, is_alarming)
