@@ -603,6 +603,7 @@ class ApplicationStateResponse(TypedDict):
     applicant: ApplicantSummaryResponse
     unit: str | None
     household: list[str | None]
+    needs_household: bool
     payment: PaymentDetailsResponse | None
     representative: ApplicantRepresentativeResponse | None
     project: dict[str, str | None]
@@ -4237,6 +4238,7 @@ class ApplicationStateForOfficialResponse(TypedDict):
     applicant: ApplicantSummaryResponse
     unit: str | None
     household: list[str | None]
+    needs_household: bool
     payment: PaymentDetailsResponse | None
     representative: ApplicantRepresentativeResponse | None
     project: dict[str, str | None]
@@ -5190,6 +5192,64 @@ class TableProblem(TypedDict):
     title: str
     detail: str | None
     fix: str | None
+    is_question: bool
+
+
+@final
+class AskedText(TypedDict):
+    id: str
+    answer: Literal["no-bearing", "paid", "unpaid", "ended", "paid-only", "leave-out"] | None
+    is_open: bool
+    rows: str
+    name: str
+    paid: str | None
+    due: str | None
+    text: str
+
+
+@final
+class TableQuestion(TypedDict):
+    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "spending"]
+    sheet: str
+    column: str
+    heading: str
+    lines: list[str]
+    id: str
+    answer: Literal["no-bearing", "paid", "unpaid", "ended", "paid-only", "leave-out"] | None
+    is_open: bool
+    rows: str
+    name: str
+    paid: str | None
+    due: str | None
+    options: list[Literal["no-bearing", "paid", "unpaid", "ended", "paid-only", "leave-out"]]
+    texts: list[AskedText]
+    distinct_texts: int
+
+
+@final
+class UnreadText(TypedDict):
+    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "spending"]
+    heading: str
+    text: str
+
+
+@final
+class PreviewedRow(TypedDict):
+    id: str
+    sheet: str
+    row: int
+    kind: Literal["case", "benefit", "contract", "help", "spending"]
+    name: str
+    number: str
+    titles: list[str]
+    state: Literal["new", "question", "problem", "repeated", "left-out"]
+    paid: str | None
+    due: str | None
+    paid_through: str | None
+    unread: list[UnreadText]
+    answer: Literal["no-bearing", "paid", "unpaid", "ended", "paid-only", "leave-out"] | None
+    effect: Literal["no-bearing", "paid", "unpaid", "ended", "paid-only", "leave-out"] | None
+    options: list[Literal["no-bearing", "paid", "unpaid", "ended", "paid-only", "leave-out"]]
 
 
 @final
@@ -5198,6 +5258,7 @@ class MatchedColumn(TypedDict):
     heading: str
     example: str
     meaning: str
+    is_guess: bool
 
 
 @final
@@ -5228,6 +5289,12 @@ class TablePreview(TypedDict):
     problems: list[TableProblem]
     warnings: list[TableProblem]
     remarks: list[str]
+    questions: list[TableQuestion]
+    unanswered: int
+    rows: list[PreviewedRow]
+    row_counts: dict[str, int]
+    page: int
+    pages: int
     sheets: list[MatchedSheet]
     values: list[MatchedValue]
     choices: dict[str, dict[str, str]]

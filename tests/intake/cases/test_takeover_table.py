@@ -176,6 +176,7 @@ def test_user_matches_columns_and_values(read) -> None:
     assert read(table, values=values) == [("sum", "column-not-matched")]
     assert read(table, values=values, sheets={"": {"columns": {"Деньги": "sum"}}}) == [EXPECTED]
     assert (None, "matching-names-unknown-part") in read(table, sheets={"": {"columns": {"Денги": "sum"}}})
+    assert read(f"{HEADINGS}\n{ROW}", sheets={"": {"columns": {"Денги": "sum"}}}, ignore_missing=True) == [EXPECTED]
 
 
 @pytest.mark.parametrize(

@@ -25,6 +25,7 @@ from shared.case.money.recalculations import (
     describe_recalculated_months,
     find_calculation_of_month,
     find_household_of_month,
+    has_imported_sum,
 )
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
@@ -148,7 +149,8 @@ def _offer_period(
         body_rules={"properties": {"answers": build_typed_answers_rules(schema["answers"])}}
         if "answers" in schema
         else {},
-        example={"answers": None, "household": None, "replies": {}},
+        # An imported sum has no answers to keep, and trying to keep them would show the command as blocked.
+        example={"answers": {} if has_imported_sum(case, since) else None, "household": None, "replies": {}},
         example_refusals=REFUSALS_OF_EXAMPLE,
         present_values=present,
         summary_values=summary,

@@ -24,6 +24,7 @@ class Matching(BaseModel):
     sheets: dict[str, SheetMatching] = {}
     values: dict[str, dict[str, str]] = {}
     answers: dict[str, str] = {}
+    ignore_missing: bool = True
 
     def choose(self, part: str, group: str, key: str, code: str) -> None:
         """The question about an unread column can also be answered with a meaning. Its key then ends with the column."""

@@ -38,6 +38,7 @@ class TableMatching(BaseModel):
     answers: dict[MatchedText, Answer] = Field(
         {}, description="By the `id` of a question, of one of its texts, or of a row. The narrowest answer counts"
     )
+    ignore_missing: bool = Field(False, description="Accept sheets and columns that a corrected file no longer has")
 
     def get_sheet(self, name: str) -> SheetMatching:
         common, own = (self.sheets.get(key, SheetMatching()) for key in ("", name))

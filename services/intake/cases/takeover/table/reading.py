@@ -76,7 +76,7 @@ class _OfficeTableReader(TableChecker[ReadRow]):
         if unknown := self.matcher.find_unknown_code():
             raise refusals.MatchingNamesUnknownCode(field=unknown[0], code=unknown[1])
         yield from super().iter_valid_rows(filter(None, map(self._open_sheet, sheets)))
-        if parts := self._list_unknown_parts():
+        if not self.matcher.matching.ignore_missing and (parts := self._list_unknown_parts()):
             self.sheet = None
             raise refusals.MatchingNamesUnknownPart(name=parts[0])
 
