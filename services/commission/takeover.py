@@ -45,7 +45,8 @@ async def _take_over_benefit(work: UnitOfWork, case: Case, takeover: Takeover, g
     budget_id = get_yearly_budget_stream_id(case, year)
     entitlement = Entitlement(case.application, gives, decided_at, budget_id, by_payment_year=by_payment_year)
     if paid_at := find_time_of_old_payment(case):
-        entitlement.count_payments_before_takeover(grant.paid_months, takeover.by, paid_at)
+        part = Decimal(grant.paid) if Decimal(grant.paid) < Decimal(gives.sum) else None
+        entitlement.count_payments_before_takeover(grant.paid_months, takeover.by, paid_at, part)
     for stream, amount in entitlement.reservations.items():
         budget = await load_or_open_budget(work, stream, takeover.by)
         budget.reserve_spent_money(case.application, amount)

@@ -1,6 +1,6 @@
 """Parse one row of a table and collect the errors in its cells."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Self, TypeVar
 
 from pydantic import TypeAdapter, ValidationError
@@ -81,6 +81,10 @@ class TableRowReader:
 
     def clear_errors(self) -> None:
         self._errors.clear()
+
+    def drop_errors(self, codes: Iterable[str]) -> None:
+        cells = set(map(self.get_cell_address, codes))
+        self._errors = [error for error in self._errors if error.cell not in cells]
 
     def has_column(self, column: ColumnDefinition) -> bool:
         return column in self.headings.columns.values()

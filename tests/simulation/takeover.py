@@ -1,5 +1,6 @@
 """Imports rows of old work, so that a history can start from a case or a grant that was taken over."""
 
+from decimal import Decimal
 from random import Random
 
 from services.intake.cases.takeover.steps import list_reachable_steps
@@ -25,6 +26,7 @@ def choose_row(kind: str, number: str, random: Random) -> Json:
         paid = random.choice(("0", "200000", SUMS[3]))
         return row | {"kind": "contract", "decided_on": "2026-06-01", "sum": SUMS[3], "paid": paid}
     if random.random() < 0.3:
+        row |= random.choice(({}, {"paid": str(Decimal(SUMS[1]) // 2)}))
         return row | {"kind": "help", "benefit": "hardship", "decided_on": "2026-05-12", "sum": SUMS[1]}
     benefit = {"kind": "benefit", "benefit": "taught-at-home", "decided_on": "2026-03-20", "sum": "4325"}
     return row | benefit | {"paid_through": random.choice((None, "2026-08-01", "2026-10-01"))}

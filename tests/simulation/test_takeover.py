@@ -89,6 +89,12 @@ async def test_help_given_in_may_blocks_a_second_grant_that_year(office: Office)
     assert (await world.fetch_state(world.cases["A"]))["number"] in refused.json()["detail"]
 
 
+async def test_rest_of_partly_paid_help_is_paid_once(office: Office) -> None:
+    history = await play(office, take_over(HELP | {"paid": "50000"}), Move("draw-pay-list", at="payments"))
+    assert [transfer.sum for transfer in history.player.bank.transfers] == [36500]
+    assert await read_statement(office) == {"committed": 86500, "sent": 86500}
+
+
 async def test_expiring_list_says_whom_to_call(office: Office) -> None:
     world = await start(office)
     rows = [BENEFIT | {"number": f"person-{n}", "name": name, "old_number": None} for n, name in enumerate("CAB", 1)]

@@ -74,7 +74,7 @@ problems:
     title: {kk: "Сұралған сома көрсетілмеген", ru: "Не указана запрошенная сумма", en: "The requested sum is missing"}
     fix: {kk: "Өтініштегі соманы енгізіңіз.", ru: "Впишите сумму из заявления.", en: "Enter the sum from the application."}
   row-paid-above-sum:
-    title: {kk: "Төленгені шарт сомасынан көп", ru: "Выплачено больше суммы договора", en: "More was paid than the contract's sum"}
+    title: {kk: "Төленгені шарт не көмек сомасынан көп", ru: "Выплачено больше суммы договора или помощи", en: "More was paid than the sum of the contract or the help"}
     fix: {kk: "Екі соманы да тексеріңіз.", ru: "Проверьте обе суммы.", en: "Check both sums."}
   row-is-own-claim:
     title: {kk: "Бұл жолда сіз өзіңіз аталғансыз", ru: "В этой строке названы вы сами", en: "This row names you"}

@@ -312,3 +312,32 @@ def test_contract_is_paid_by_its_tranches_or_its_rest(read) -> None:
 
     assert read_as(E="paid", F="further-paid", G="further-paid")["paid"] == read_as(H="unpaid-rest")["paid"] == "7000"
     assert read_as(E="paid", H="unpaid-rest") == ("H2", "rest-disagrees")
+
+
+def test_address_may_begin_with_the_settlement(read, villages: Catalogue) -> None:
+    table = f"{HEADINGS};Адрес\n{ROW};с. Қайнар, ул. Абая 1\n{ROW};ул. Абая, 2"
+    assert [row.get("unit") for row in read(table, catalogue=villages)] == ["west", None]
+
+
+def test_repeated_headings_may_differ_in_unread_columns(read) -> None:
+    assert read(f"{HEADINGS};янв\n{ROW}\n{HEADINGS};апр\n{ROW}\n;Исполнитель: Ли А.") == [EXPECTED] * 2
+
+
+def test_meaning_of_several_columns_is_one_problem(read) -> None:
+    assert read(f"{HEADINGS};Сумма 2;Сумма 3\n{ROW};1;текст") == [("G1", "column-matched-twice")]
+
+
+def test_rest_of_help_is_due_only_after_an_answer(read, tmp_path: Path) -> None:
+    table = f"ИИН;ФИО;Вид помощи;Решение;Сумма;Выплачено\n{IIN};Ким Ян;hardship;20.03.2026;9000;4000"
+    assert "paid" not in read(table)[0]
+    *_, key = ReadTable.model_validate_json((tmp_path / "rows").read_bytes()).questions
+    [due], [ended] = (read(table, answers={key: answer}) for answer in ("unpaid", "ended"))
+    assert (due["sum"], due["paid"], ended["sum"]) == ("9000", "4000", "4000")
+
+
+def test_answer_stays_with_its_row_when_a_column_is_matched(read, tmp_path: Path) -> None:
+    table = f"{HEADINGS.replace('Дата решения', 'Когда')}\n{ROW}"
+    read(table)
+    [row] = ReadTable.model_validate_json((tmp_path / "rows").read_bytes()).rows
+    answers = {ReadRow.model_validate_json(row).id: "leave-out"}
+    assert read(table, sheets={"": {"columns": {"D": "decided-on"}}}, answers=answers) == []

@@ -196,7 +196,9 @@ class Ledger:
         if row["kind"] == "contract":
             chain.paid_by_contract[fact.case] = Decimal(row.get("paid") or 0)
         if "benefit" in row:
-            chain.payments[fact.case, 1] = Payment(max([day, *paid]), Counter({slot: sums[slot] for slot in paid}))
+            chain.payments[fact.case, 1] = Payment(
+                max([day, *paid]), Counter(dict.fromkeys(paid, Decimal(row.get("paid") or row["sum"])))
+            )
 
     def register_successor(self, fact: Fact) -> None:
         earlier = self.cases[fact.body["of"]]

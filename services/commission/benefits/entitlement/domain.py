@@ -336,8 +336,10 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         self.chain_share = ChainShare()
 
     @event(EntitlementEvents.PaymentsBeforeTakeoverCounted)
-    def count_payments_before_takeover(self, months: tuple[date, ...], by: UUID, at: datetime) -> None:
-        self.sent_payments = [SentPayment(month, at, None, Decimal(self.gives.sum), 1) for month in months]
+    def count_payments_before_takeover(
+        self, months: tuple[date, ...], by: UUID, at: datetime, part: Decimal | None = None
+    ) -> None:
+        self.sent_payments = [SentPayment(month, at, None, part or Decimal(self.gives.sum), 1) for month in months]
         self.unreturned_payments, self.paid_at = list(self.sent_payments), at
 
     @event(EntitlementEvents.TakeoverReversed)

@@ -208,11 +208,15 @@ class EntitlementEvents:
         refunds: Annotated[dict[date, Decimal] | None, Sensitive(None)] = None
 
     class PaymentsBeforeTakeoverCounted(Aggregate.Event, SensitiveModel):
-        """These months had been paid by `at`, before the takeover. They count as one payment, which can still come back."""
+        """These months had been paid by `at`, before the takeover. They count as one payment, which can still come back.
+
+        `part` is set if a one-time sum was not paid in full.
+        """
 
         months: Annotated[tuple[date, ...], Sensitive(())]
         by: UUID
         at: datetime
+        part: Annotated[Decimal | None, Sensitive(None)] = None
 
     class TakeoverReversed(Aggregate.Event):
         """The imported row was wrong, so neither the grant nor its payments count."""

@@ -23,7 +23,7 @@ from services.intake.cases.application.submission import (
 from services.intake.cases.takeover import refusals, steps
 from services.intake.cases.takeover.commands import ImportedFile
 from services.intake.cases.takeover.keys import KeyedRow
-from services.intake.cases.takeover.rows import BenefitRow, CaseRow, RunningCaseRow, SignedContractRow
+from services.intake.cases.takeover.rows import BenefitRow, CaseRow, GivenHelpRow, RunningCaseRow, SignedContractRow
 from shared.case.money.payment_details import pays_by_contract, pays_money_to_applicant
 from shared.contracts.personal import Personal
 from shared.contracts.takeover import OldGrant, OldRecord, Takeover
@@ -199,7 +199,7 @@ def check_row_against_procedure(row: CaseRow, published: PublishedEdition, today
         yield from _check_running_case(row, published)
     elif not (pays_by_contract if isinstance(row, SignedContractRow) else pays_money_to_applicant)(procedure):
         yield refusals.ProcedureCannotTakeRow()
-    elif isinstance(row, SignedContractRow) and row.paid > row.sum:
+    elif isinstance(row, SignedContractRow | GivenHelpRow) and row.paid and row.paid > row.sum:
         yield refusals.RowPaidAboveSum()
 
 

@@ -104,11 +104,12 @@ def build_benefit_grant(row: BenefitRow | GivenHelpRow, most: Giving, today: dat
         months = _limit_months(row, most, months) if most.every else months
         paid_months = _select_paid_months(row, most, months)
         paid_on = min(max([row.decided_on, *paid_months]), today)
+    part = row.paid if isinstance(row, GivenHelpRow) else None
     sums = {"sum": f"{row.sum:.2f}", "payments": len(months), "total": f"{row.sum * len(months):.2f}"}
     return OldGrant(
         decision_number=row.decision_number,
         gives=most.model_copy(update=sums | _express_in_units_of_act(row.sum, most)),
-        paid=f"{row.sum * len(paid_months):.2f}",
+        paid=f"{part or row.sum * len(paid_months):.2f}",
         paid_months=tuple(paid_months),
         paid_on=paid_on,
     )

@@ -112,7 +112,7 @@ class RowNeedsAmount(Refused):
 
 
 class RowPaidAboveSum(Refused):
-    """More was paid than the contract's sum."""
+    """More was paid than the sum of the contract or the help."""
 
     status = 422
     field = "/paid"

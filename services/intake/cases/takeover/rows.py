@@ -69,11 +69,12 @@ class BenefitRow(GrantRow):
 
 
 class GivenHelpRow(GrantRow):
-    """A one-time benefit that was paid in full."""
+    """A one-time benefit that was paid in full or in part."""
 
     kind: Literal["help"] = "help"
     benefit: ProcedureDefinedCode
     sum: PositiveTenge
+    paid: PositiveTenge | None = Field(None, description="Defaults to the whole sum. The rest is due")
     paid_on: PlausibleDate | None = Field(None, description="Defaults to the day of the decision")
 
 

@@ -15,7 +15,9 @@ def compute_id(*parts: object) -> str:
 
 
 def apply_answers(read: ReadRow, answers: set[Answer | None]) -> None:
-    if "unpaid" in answers and read.is_one_time:
+    if read.is_partly_paid and answers & {"unpaid", "ended"}:
+        read.fields["sum" if "ended" in answers else "paid"] = read.paid
+    elif "unpaid" in answers and read.is_one_time:
         read.fields.pop("paid_on", None)
         read.fields |= {"kind": "benefit", "paid_through": None}
         read.paid = None

@@ -1,8 +1,9 @@
 """Finds the header row of a sheet whose headings are the office's own, and guesses what its columns mean."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from functools import cache
+from functools import cache, cached_property
 
 from openpyxl.utils import get_column_letter
 
@@ -49,12 +50,19 @@ def load_table_definition() -> TableDefinition:
 class MatchedHeadings(SheetHeadings):
     """An unknown heading is no error here, because the preview shows it and the user can match it."""
 
+    @cached_property
+    def repeated_codes(self) -> set[str]:
+        counts = Counter(column.code for column in self.columns.values() if column.reads)
+        return {code for code, count in counts.items() if count > 1 and code != "further-paid"}
+
     def iter_errors(self) -> Iterator[tuple[str, TableImportError]]:
+        unreported = set(self.repeated_codes)
         first_cells: dict[str, str] = {}
         parts = {column.part_of: format_cell_address(at, self.row) for at, column in self.columns.items()}
         for position, column in self.columns.items():
             cell = format_cell_address(position, self.row)
-            if column.reads and column.code != "further-paid" and first_cells.setdefault(column.code, cell) != cell:
+            if column.code in unreported and first_cells.setdefault(column.code, cell) != cell:
+                unreported.remove(column.code)
                 yield cell, refusals.ColumnMatchedTwice(other=first_cells[column.code])
             if column.code in parts:
                 yield cell, BothCombinedAndSplitColumnsPresent(other=parts[column.code])

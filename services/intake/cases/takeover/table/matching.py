@@ -11,7 +11,7 @@ LEAVE_OUT = "-"
 MAX_MATCHED_TEXT_LENGTH = 300
 MatchedText = Annotated[str, Field(max_length=MAX_MATCHED_TEXT_LENGTH)]
 Answer = Literal["no-bearing", "paid", "unpaid", "ended", "paid-only", "leave-out"]
-Topic = Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "spending"]
+Topic = Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending"]
 
 
 class SheetMatching(BaseModel):
@@ -116,6 +116,10 @@ class ReadRow(BaseModel):
     is_one_time: bool = False
     notes: list[Note] = []
     effect: Answer | None = None
+
+    @property
+    def is_partly_paid(self) -> bool:
+        return bool(self.is_one_time and self.paid and self.paid < Decimal(str(self.fields.get("sum", 0))))
 
 
 class ReadTable(BaseModel):

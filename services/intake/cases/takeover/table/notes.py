@@ -40,10 +40,7 @@ def quote_row(row: TableRow) -> str:
 
 
 class SheetNotes:
-    """Pass it a sheet's rows in order. `dismissed` are the positions of the columns that the user chose not to read.
-
-    `place` is the latest subtitle that may name a settlement.
-    """
+    """Pass it a sheet's rows in order. `dismissed` are the positions of the columns that the user chose not to read."""
 
     def __init__(
         self,
@@ -53,7 +50,8 @@ class SheetNotes:
         matcher: ValueMatcher,
         questions: dict[str, QuestionSource],
     ) -> None:
-        self.place = ""
+        self._place = ""
+        self._has_places_in_addresses = False
         self._name = sheet.name or ""
         self._comments = dict(sheet.comments)
         self._dismissed = dismissed
@@ -84,7 +82,7 @@ class SheetNotes:
         codes = {line: self._matcher.find_code("settlement", line) for line in self._lines_since_record}
         named = [line for line, code in codes.items() if code]
         unknown = [line for line, code in codes.items() if code is None]
-        self.place = (named or unknown or [self.place])[-1]
+        self._place = (named or unknown or [self._place])[-1]
         last = self._lines_since_record[-1]
         self.end_section()
         if others := [line for line in codes if line not in named or cells.mentions_end(line)]:
@@ -95,17 +93,26 @@ class SheetNotes:
             self._subtitles = []
         self._lines_since_record = []
 
+    def find_place(self, address: str) -> str:
+        """Return the text that may name a record's settlement: its subtitle, or else the start of its address.
+
+        Addresses count only once one of them has begun with a settlement, because most begin with a street.
+        """
+        start = address.partition(",")[0]
+        if not start or (self._place and self._matcher.find_code("settlement", self._place)):
+            return self._place
+        self._has_places_in_addresses |= bool(self._matcher.find_code("settlement", start))
+        return start if self._has_places_in_addresses else self._place
+
     def end_sheet(self) -> None:
         comments = (quote_cell(comment) for of_row in self._comments.values() for comment in of_row)
         self._questions[self._titles.question].lines += [*comments, *self._lines_since_record][:MAX_LINES_AROUND_TABLE]
 
     def annotate(self, read: ReadRow, record: RecordReader, *, is_set_aside: bool) -> None:
         """Give the row its id and its notes, and apply their answers."""
-        identity = compute_id(
-            self._name, *map(record.values.get, ("iin", "decided-on", "received-on", "date", "paid-on"))
-        )
+        identity = str(record.values.get("iin") or quote_row(record.row.row))
         self._equal_rows[identity] += 1
-        read.id = compute_id(identity, self._equal_rows[identity])
+        read.id = compute_id(self._name, identity, self._equal_rows[identity])
         name = quote_cell(str(read.fields.get("name", "")))
         notes = [self._titles, *self._subtitles, *self._iter_unread_cells(read, record)]
         notes += (self._build_note("comment", quote_cell(one)) for one in self._comments.pop(record.row.row.number, ()))
@@ -113,6 +120,8 @@ class SheetNotes:
             notes.append(self._build_note("set-aside", name, is_alarming=True))
         if read.fields.get("kind") == "spending" and "kind" not in record.codes:
             notes.append(self._build_note("spending", ""))
+        if read.is_partly_paid:
+            notes.append(self._build_note("rest", name))
         if own := self._answers.get(read.id):
             notes = [note._replace(answer=own) for note in notes]
         if read.is_one_time and record.lacks_proof_of_payment:

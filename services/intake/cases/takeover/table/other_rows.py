@@ -78,7 +78,8 @@ def _repeats_headings(row: TableRowReader, texts: list[str]) -> bool:
     known = {at: column for at, heading in enumerate(texts) if (column := table.find_column(heading))}
     if len(known) < MIN_HEADINGS or has_date(row):
         return False
-    if any(heading and heading != get_cell_text(row.headings.row, at) for at, heading in enumerate(texts)):
+    changed = {at for at, heading in enumerate(texts) if heading and heading != get_cell_text(row.headings.row, at)}
+    if changed & {*known, *columns}:  # Unread columns may differ, such as the months of each quarter.
         row.add_error_at(next((at for at in known if known[at] != columns.get(at)), 0), refusals.SecondTableOnSheet())
     return True
 
@@ -91,4 +92,4 @@ def _names_person(row: TableRowReader) -> bool:
     """A signature also has a name, but a post stands before it."""
     words = " ".join(str(row.cells.get(code, "")) for code in people.NAME_COLUMN_CODES).split()
     is_numbered = str(row.cells.get("position", "1")).strip()[0].isdigit()
-    return len(words) >= 2 and all(word[0].isupper() for word in words) and is_numbered
+    return len(words) >= 2 and all(word[0].isupper() for word in words) and is_numbered and not words[0].endswith(":")

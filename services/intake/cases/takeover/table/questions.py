@@ -20,6 +20,7 @@ MAX_LISTED_TEXTS = 3000
 QUOTED_TOPICS = ("subtitle", "column", "comment")
 _OPTIONS_BY_TOPIC: dict[Topic, list[Answer]] = {
     "payment": ["paid", "unpaid", "leave-out"],
+    "rest": ["unpaid", "ended", "leave-out"],
     "spending": ["paid", "leave-out"],
 }
 
@@ -107,6 +108,7 @@ class QuestionCollector:
             texts=[
                 AskedText(**dict(self._summarize(compute_id(key, text), by_text[text])), text=text) for text in listed
             ],
+            is_alarming=any(one.is_alarming for one in mentions),
             distinct_texts=len(by_text),
         )
 

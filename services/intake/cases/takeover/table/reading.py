@@ -18,7 +18,7 @@ from services.intake.cases.takeover.table.matching import (
     TableFinding,
     TableMatching,
 )
-from services.intake.cases.takeover.table.notes import SheetNotes, quote_row
+from services.intake.cases.takeover.table.notes import SheetNotes, quote_cell, quote_row
 from services.intake.cases.takeover.table.other_rows import has_date, is_record, is_remark, parse_quietly
 from services.intake.cases.takeover.table.records import RecordReader
 from services.intake.cases.takeover.table.vocabulary import load_vocabulary
@@ -65,7 +65,7 @@ class _OfficeTableReader(TableChecker[ReadRow]):
     def __init__(self, matcher: ValueMatcher, max_rows: int, progress: ProgressCallback) -> None:
         super().__init__(headings.load_table_definition(), self._read_row, progress)
         self.matcher, self.max_rows, self.found, self.records = matcher, max_rows, ReadTable(), 0
-        self._headings: SheetHeadings | None = None
+        self._headings: headings.MatchedHeadings | None = None
         self._merged_notes: dict[tuple[int, int], int] = {}
         self._running_notes: dict[int, tuple[int, CellValue | UnreadableCell]] = {}
         self._merged_by_row: dict[int, list[int]] = {}
@@ -183,7 +183,9 @@ class _OfficeTableReader(TableChecker[ReadRow]):
         if self.records > self.max_rows:
             raise TooManyRows(rows=self.max_rows)
         self._notes.begin_record()
-        record = RecordReader(row, self.matcher, sheet.defaults, self._notes.place)
+        has_settlement = "settlement" in sheet.defaults or row.cells.keys() & {"settlement", "rural-district"}
+        place = self._notes.find_place("" if has_settlement else quote_cell(row.cells.get("address")))
+        record = RecordReader(row, self.matcher, sheet.defaults, place)
         for position in self._merged_by_row.get(row.row.number, ())[:1]:
             row.add_error_at(position, MergedCells())
         read = record.read()
@@ -192,6 +194,9 @@ class _OfficeTableReader(TableChecker[ReadRow]):
             row.clear_errors()
             self.found.left_out.setdefault(sheet.name, []).append(row.row.number)
             return read
+        if self._headings and (repeated := self._headings.repeated_codes):  # Their errors would name the wrong column.
+            row.drop_errors(repeated)
+            read.has_errors = True
         sheet.rows, sheet.sum = sheet.rows + 1, sheet.sum + (record.values.get("sum") or 0)
         for column, refused in record.missing:
             self._refuse_sheet_once(row, column, refused)

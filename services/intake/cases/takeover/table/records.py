@@ -30,7 +30,7 @@ _COLUMNS_THAT_A_GRANT_IGNORES = ("step", "reached-on", "reference")
 class RecordReader:
     """Reads one row. Errors go to `row`, and the columns that the whole sheet lacks go to `missing`.
 
-    `place` is the subtitle above the row. `unused_cells` are in known columns, but mean nothing for this row.
+    `place` may name the settlement. `unused_cells` are in known columns, but mean nothing for this row.
     """
 
     row: TableRowReader
