@@ -5209,7 +5209,7 @@ class AskedText(TypedDict):
 
 @final
 class TableQuestion(TypedDict):
-    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "spending"]
+    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending"]
     sheet: str
     column: str
     heading: str
@@ -5224,11 +5224,12 @@ class TableQuestion(TypedDict):
     options: list[Literal["no-bearing", "paid", "unpaid", "ended", "paid-only", "leave-out"]]
     texts: list[AskedText]
     distinct_texts: int
+    is_alarming: bool
 
 
 @final
 class UnreadText(TypedDict):
-    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "spending"]
+    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending"]
     heading: str
     text: str
 

@@ -83,7 +83,7 @@ problems:
     fix: {kk: "Тексеру сұрағына жауап беріңіз. «Төлем аяқталды» жауабы төленген ақшаны есепте қалдырады және ештеңе тағайындамайды.", ru: "Ответьте на вопрос проверки. Ответ «выплаты закончились» сохраняет выплаченное в учёте и ничего не оставляет к выплате.", en: "Answer the preview's question. “Payments have ended” keeps what was paid in the books, and leaves nothing due."}
   text-not-understood:
     title: {kk: "Бұл мәтін ескерілмеді", ru: "Этот текст не учтён", en: "This text was not taken into account"}
-    detail: {kk: "«{text}».", ru: "«{text}».", en: "“{text}”."}
+    detail: {kk: "Кестеде: «{text}».", ru: "В таблице: «{text}».", en: "The table says: “{text}”."}
     fix: {kk: "Тексеру сұрағына жауап беріңіз. «Төлем аяқталды» жауабы төленген ақшаны есепте қалдырады және ештеңе тағайындамайды.", ru: "Ответьте на вопрос проверки. Ответ «выплаты закончились» сохраняет выплаченное в учёте и ничего не оставляет к выплате.", en: "Answer the preview's question. “Payments have ended” keeps what was paid in the books, and leaves nothing due."}
   payment-not-shown:
     title: {kk: "Төленген күні жоқ, бірақ көмек төленген деп саналады", ru: "Даты выплаты нет, но помощь считается выплаченной", en: "The help counts as paid, although it has no day of payment"}
