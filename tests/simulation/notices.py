@@ -201,7 +201,9 @@ class NoticeRecord:
         """A service cannot obey what has not reached it. If a decision crosses a hand-over, the head must review it."""
         if notice is None or self._is_policy_in_transit:
             return
-        delivery = self.find_delivery(notice, self.cabinets.get(case.applicant))
+        cabinet_since = self.cabinets.get(case.applicant, date.max)
+        could_log_in = cabinet_since <= notice.sent_on  # A cabinet that is opened later delivers nothing.
+        delivery = self.find_delivery(notice, cabinet_since if could_log_in else None)
         if not self._policies.get("delivery"):
             self.situations["lost untold, without the policy"] += delivery is None
             return

@@ -147,7 +147,7 @@ def test_every_row_is_accounted_for(readers: list[Reader], tmp_path: Path, is_da
 
 def test_every_reader_is_tested_here(readers: list[Reader]) -> None:
     sources = [*(ROOT / "services").rglob("*.py"), *(ROOT / "reglament").rglob("*.py"), *EXAMPLES_FOLDER.glob("*.py")]
-    reads = re.compile(r"validate_table_file\(|TableChecker\[|= read_table\(|csv\.(Dict)?[rR]eader|load_workbook\(")
+    reads = re.compile(r"validate_table_file\(|TableChecker\[|= read_table\(|csv\.(Dict)?[rR]eader|\bload_workbook\(")
     found = {path.relative_to(ROOT).as_posix() for path in sources if reads.search(path.read_text())}
     assert found == {reader.source for reader in readers} | OTHER_SOURCES
 
