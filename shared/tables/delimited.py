@@ -183,7 +183,8 @@ def _parse_misquoted_row(row_text: str, separator: str) -> list[CellValue | Unre
         return [*cells_before, UnreadableCell(InvalidCsvQuoting, hides_other_cells=True)]
     cells = _parse_row_leniently(row_text, separator)
     is_left_open = any(isinstance(cell, str) and cell.endswith(("\n", "\r")) for cell in cells[index:])
-    cells[index : index + 1] = [UnreadableCell(InvalidCsvQuoting, hides_other_cells=is_left_open)]
+    written = row_text[offset:].partition(separator)[0]
+    cells[index : index + 1] = [UnreadableCell(InvalidCsvQuoting, hides_other_cells=is_left_open, written=written)]
     return cells
 
 
@@ -196,7 +197,7 @@ def _parse_row_leniently(row_text: str, separator: str) -> list[CellValue | Unre
 
 
 def _parse_csv_cell(cell: str) -> CellValue | UnreadableCell:
-    return UnreadableCell(FormulaInCell) if cell.startswith("=") else cell
+    return UnreadableCell(FormulaInCell, written=cell) if cell.startswith("=") else cell
 
 
 def _count_lines(file: Path) -> int:

@@ -64,6 +64,7 @@ class SheetHeadings:
         return {
             get_column_letter(position + 1): " ".join(str(self.row.cells[position]).split())
             for position in self.columns
+            if position < len(self.row.cells)
         }
 
     def get_heading_above_cell(self, cell: str | None) -> str | None:

@@ -19,11 +19,16 @@ MAX_SHEET_NAME_LENGTH = 31
 class UnreadableCell(NamedTuple):
     """A cell that holds no plain value, for example a formula. `refused` is the error to report.
 
-    A cell that `hides_other_cells` is refused even in a column that is not read.
+    A cell that `hides_other_cells` is refused even in a column that is not read. `written` is what the file has there.
     """
 
     refused: type[TableImportError]
     hides_other_cells: bool = False
+    written: str = ""
+
+    def __repr__(self) -> str:
+        """Leave the text out, so that no search in a row's values finds it."""
+        return f"UnreadableCell({self.refused.__name__})"
 
 
 class TableRow(NamedTuple):
@@ -34,6 +39,7 @@ class TableRow(NamedTuple):
     - `has_extra_columns`: true if the row has values beyond those cells.
     - `set_aside`: true if the row is hidden or has struck-through text.
     - `has_saved_results`: true if a cell is the saved result of a formula.
+    - `may_be_set_aside`: true if the row has no height, or a part of a cell's text is struck through.
     """
 
     number: int
@@ -41,6 +47,7 @@ class TableRow(NamedTuple):
     has_extra_columns: bool = False
     set_aside: bool = False
     has_saved_results: bool = False
+    may_be_set_aside: bool = False
 
     @property
     def is_blank(self) -> bool:
@@ -58,7 +65,7 @@ class TableSheet(NamedTuple):
 
     `length` is the estimated number of rows. `merged` holds the first `MAX_REPORTED_TABLE_ERRORS` merged ranges, such
     as `B7:B9`. `separator` is the one that a CSV file uses. The rows of a hidden sheet are not read.
-    `comments` has the comments of each row's cells, by the row's number.
+    `comments` has the comments of each row's cells, by the row's number. Those without a clear place are under 0.
     """
 
     name: str | None

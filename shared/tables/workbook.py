@@ -9,11 +9,12 @@ from xml.etree.ElementTree import Element, iterparse
 
 from openpyxl.reader.workbook import WorkbookParser
 from openpyxl.styles.stylesheet import Stylesheet
-from openpyxl.utils.cell import coordinate_to_tuple
+from openpyxl.utils.cell import range_boundaries
 from openpyxl.worksheet._reader import WorkSheetParser
 from openpyxl.xml.constants import SHEET_MAIN_NS
 
 from shared.tables.archive import (
+    SheetLayout,
     parse_xml_part,
     report_errors_as_damaged_file,
     scan_sheet_layout,
@@ -27,7 +28,7 @@ from shared.tables.sheets import MAX_SHEET_NAME_LENGTH, TableRow, TableSheet, Un
 
 _XLSX_CHARACTER_ESCAPE_PATTERN = re.compile(r"_x((?![Dd][89A-Fa-f])[0-9A-Fa-f]{4})_")
 """Matches XLSX escapes for characters that XML cannot hold, such as `_x000D_`. Surrogate halves are not matched."""
-_UNREADABLE_CELL_BY_XLSX_TYPE = {"f": UnreadableCell(FormulaInCell), "e": UnreadableCell(ErrorInCell)}
+_REFUSAL_BY_XLSX_TYPE = {"f": FormulaInCell, "e": ErrorInCell}
 _NAMESPACE = f"{{{SHEET_MAIN_NS}}}"
 _ParsedCell = dict[str, Any]
 """A cell as openpyxl's parser returns it: its `column`, `value`, `data_type` and `style_id`."""
@@ -47,7 +48,7 @@ def read_sheets(file: Path, *, as_shown: bool = False) -> Iterator[TableSheet]:
         for name, part in reader.visible_sheets:
             layout = scan_sheet_layout(file, part)
             rows = reader.iter_rows(part, layout.hidden, as_shown=as_shown)
-            comments = _read_comments(archive, part) if as_shown else {}
+            comments = _read_comments(archive, part, layout) if as_shown else {}
             yield TableSheet(name[:MAX_SHEET_NAME_LENGTH], rows, layout.rows, layout.merged, comments=comments)
         for name in reader.hidden_sheet_names:
             yield TableSheet(name[:MAX_SHEET_NAME_LENGTH], iter(()), 0, is_hidden=True)
@@ -65,6 +66,7 @@ class _WorkbookReader:
         self._archive, self._strings, self._date_options = archive, list[str](), {"epoch": parser.wb.epoch}
         self._is_struck_by_style = list[bool]()
         """Whether each cell style has struck-through text. It is empty if no font has."""
+        self._partly_struck_strings = set[str]()
         self.visible_sheets: list[tuple[str, str]] = [
             (sheet.name, parts.worksheets[sheet.id])
             for sheet in parser.sheets
@@ -73,9 +75,10 @@ class _WorkbookReader:
         self.hidden_sheet_names: list[str] = [sheet.name for sheet in parser.sheets if sheet.state != "visible"]
         if parts.shared_strings:
             with archive.open(parts.shared_strings) as stream:
-                self._strings = [
-                    _read_plain_cell_text(item).replace("x005F_", "") for item in _iter_xml_elements(stream, "si")
-                ]
+                for index, item in enumerate(_iter_xml_elements(stream, "si")):
+                    self._strings.append(_read_plain_cell_text(item).replace("x005F_", ""))
+                    if _has_struck_through_run(item):
+                        self._partly_struck_strings.add(str(index))
         if parts.styles:
             styles_tree: Any = parse_xml_part(archive, parts.styles)
             styles: Any = Stylesheet.from_tree(styles_tree)
@@ -98,7 +101,15 @@ class _WorkbookReader:
                 last_number, row = number, build_row(number, _arrange_cell_values_by_column(cells))
                 if has_results:
                     row = row._replace(has_saved_results=True)
+                if as_shown and self._may_be_set_aside(element):
+                    row = row._replace(may_be_set_aside=True)
                 yield row._replace(set_aside=True) if number in hidden or self._has_struck_through_cell(cells) else row
+
+    def _may_be_set_aside(self, row: Element) -> bool:
+        if row.get("ht") in ("0", "0.0") or _has_struck_through_run(row):
+            return True
+        strings = (cell.findtext(_NAMESPACE + "v") for cell in row if cell.get("t") == "s")
+        return bool(self._partly_struck_strings) and not self._partly_struck_strings.isdisjoint(strings)
 
     def _has_struck_through_cell(self, cells: list[_ParsedCell]) -> bool:
         return bool(self._is_struck_by_style) and any(
@@ -106,16 +117,35 @@ class _WorkbookReader:
         )
 
 
-def _read_comments(archive: WorkbookArchive, worksheet: str) -> dict[int, list[str]]:
+def _has_struck_through_run(element: Element) -> bool:
+    return any(mark.get("val") not in ("0", "false") for mark in element.iter(_NAMESPACE + "strike"))
+
+
+def _read_comments(archive: WorkbookArchive, worksheet: str, layout: SheetLayout) -> dict[int, list[str]]:
+    """The comment of a merged cell is about each of its rows."""
     comments: dict[int, list[str]] = {}
+    merged = {cell_range.partition(":")[0]: cell_range for cell_range in layout.merged}
     with report_errors_as_damaged_file():
         if part := find_comments_part(archive, worksheet, partial(parse_xml_part, archive)):
             with archive.open(part) as stream:
                 for comment in _iter_xml_elements(stream, "comment"):
-                    row, _ = coordinate_to_tuple(comment.attrib["ref"].partition(":")[0])
-                    texts = map(_read_plain_cell_text, comment.findall(_NAMESPACE + "text"))
-                    comments.setdefault(row, []).extend(filter(str.strip, texts))
+                    place = comment.get("ref", "")
+                    texts = [_unescape(_read_plain_cell_text(one)) for one in comment.findall(_NAMESPACE + "text")]
+                    for row in _list_row_numbers(merged.get(place, place))[: layout.rows] or [0]:
+                        comments.setdefault(row, []).extend(filter(str.strip, texts))
     return comments
+
+
+def _list_row_numbers(cell_range: str) -> range:
+    try:
+        _, top, _, bottom = range_boundaries(cell_range)
+    except ValueError:
+        return range(0)
+    return range(top, bottom + 1) if top and bottom else range(0)
+
+
+def _unescape(value: str) -> str:
+    return _XLSX_CHARACTER_ESCAPE_PATTERN.sub(lambda match: chr(int(match[1], 16)), value)
 
 
 def _drop_formulas_with_results(row: Element) -> bool:
@@ -166,6 +196,8 @@ def _arrange_cell_values_by_column(cells: list[_ParsedCell]) -> list[CellValue |
     for cell in cells:
         value = cell["value"]
         if isinstance(value, str) and "_x" in value:
-            value = _XLSX_CHARACTER_ESCAPE_PATTERN.sub(lambda match: chr(int(match[1], 16)), value)
-        values[cell["column"] - 1] = _UNREADABLE_CELL_BY_XLSX_TYPE.get(cell["data_type"], value)
+            value = _unescape(value)
+        if refused := _REFUSAL_BY_XLSX_TYPE.get(cell["data_type"]):
+            value = UnreadableCell(refused, written=value if isinstance(value, str) else "=")
+        values[cell["column"] - 1] = value
     return values
