@@ -5209,7 +5209,7 @@ class AskedText(TypedDict):
 
 @final
 class TableQuestion(TypedDict):
-    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending"]
+    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending", "conflict", "changed"]
     sheet: str
     column: str
     heading: str
@@ -5224,12 +5224,13 @@ class TableQuestion(TypedDict):
     options: list[Literal["no-bearing", "paid", "unpaid", "ended", "paid-only", "leave-out"]]
     texts: list[AskedText]
     distinct_texts: int
+    digest: str
     is_alarming: bool
 
 
 @final
 class UnreadText(TypedDict):
-    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending"]
+    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending", "conflict", "changed"]
     heading: str
     text: str
 

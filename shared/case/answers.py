@@ -57,12 +57,25 @@ def collect_form_answers(case: Case) -> dict[str, str]:
 def is_household_unknown(case: Case) -> bool:
     """Return whether an imported case, or its successor, has a family that neither its row nor an official has given."""
     registered = case.registered
-    if not ((registered.takeover or registered.anew_of) and case.procedure.form.household_rows):
+    if not case.procedure.form.household_rows:
+        return can_enter_imported_household(case) and not (case.household or _is_income_computed(case))
+    if not (registered.takeover or registered.anew_of):
         return False
     paths = (*registered.project.other, *(name.removeprefix("project.") for name in case.corrected_fields))
     return not (
         case.household or case.is_erased or any(path.partition(".")[0] == HOUSEHOLD_ROWS_CODE for path in paths)
     )
+
+
+def can_enter_imported_household(case: Case) -> bool:
+    """An income test otherwise takes its household at registration. Members whose income was counted stay."""
+    if not (case.procedure.means and case.imported_at) or case.is_erased or is_past_last_decision(case):
+        return False
+    return not (case.household and _is_income_computed(case))
+
+
+def _is_income_computed(case: Case) -> bool:
+    return any(case.progress.get_step_completion(step.code) for step in case.get_steps_of_kind("compute-income"))
 
 
 def is_past_last_decision(case: Case) -> bool:

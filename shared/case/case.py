@@ -41,6 +41,7 @@ from shared.refusal import NotFound
 
 CaseEventBodyT = TypeVar("CaseEventBodyT", bound=CaseFact)
 FIRST_APPLIED_AT_KEY = "applied"
+IMPORTED_AT_KEY = "imported"
 
 
 @dataclass(slots=True)
@@ -128,9 +129,15 @@ class Case:
         return {field: now for correction in corrections for field, _, now in correction.list_changes()}
 
     @property
+    def imported_at(self) -> datetime | None:
+        """When this case, or one that it replaces, was taken over from an office's table."""
+        takeover = self.registered.takeover
+        return takeover.at if takeover else self.registered.moments.get(IMPORTED_AT_KEY)
+
+    @property
     def household(self) -> tuple[Relative, ...]:
         """The people who live with the applicant, after corrections."""
-        corrected = self.corrected_fields if self.procedure.form.household_rows else {}
+        corrected = self.corrected_fields if self.procedure.form.household_rows or self.imported_at else {}
         if CORRECTED_HOUSEHOLD_FIELD not in corrected:
             return self.registered.household
         return tuple(

@@ -252,6 +252,23 @@ async def test_family_is_unknown_until_a_clerk_enters_it(office: Office) -> None
     assert "Enter the family" not in (await office.open_page("official", f"/cases/{case}")).text
 
 
+async def test_income_test_asks_for_an_imported_family(office: Office) -> None:
+    world = await start(office, take_over(PERSON | {"of": "benefit"} | build_running_case("benefit", "income")))
+    case = world.cases["A"].id
+    page, path = f"/cases/{case}", f"/api/expertise/v1/applications/{case}/income"
+    assert "Enter the family" in (await office.open_page("official", page)).text
+    assert "lives alone" in (await office.open_page("official", f"{page}/compute-income")).text
+    assert "household.0.number" in (await office.open_page("official", f"{page}/correct-registration")).text
+    body = {"incomes": {"0": "200000"}, "findings": "Payslips", "lives_alone": False}
+    refused = await office.send(office.tokens["official"], "POST", path, json=body)
+    assert refused.json()["code"] == "household-not-entered"
+    family = {"household": [{"number": make_valid_iin_or_bin("90010130001"), "name": "Text"}], "reason": "On file"}
+    await office.command("official", f"{INTAKE}/applications/{case}/corrections", family)
+    await office.system.settle()
+    assert "Enter the family" not in (await office.open_page("official", page)).text
+    await office.command("official", path, body | {"incomes": {"0": "200000", "1": "0"}})
+
+
 async def test_contracts_page_offers_to_order_the_rest_and_shows_no_empty_payment(office: Office) -> None:
     world = await start(office, take_over(CONTRACT | {"paid": "0"}))
     page = (await office.open_page("official", f"/cases/{world.cases['A'].id}")).text

@@ -12,6 +12,7 @@ from services.expertise.report.handlers import (
     REQUEST_MISSING_DOCUMENT_STEP_KIND,
     list_household_names,
 )
+from shared.case.answers import is_household_unknown
 from shared.case.case import Case
 from shared.case.progress import OpenStep, StepCompletion
 from shared.case.reports import collect_reports
@@ -146,7 +147,8 @@ def _add_income_fields(offer: CandidateCommand, case: Case) -> CandidateCommand:
     return replace(
         offer,
         schema={"incomes": group_field(fields, required=list(fields))},
-        example={"incomes": dict.fromkeys(fields, "0")},
+        example={"incomes": dict.fromkeys(fields, "0"), "lives_alone": True},
+        omitted_fields=() if is_household_unknown(case) else ("lives_alone",),
         summary_values={"months": case.procedure.means.months} if case.procedure.means else {},
     )
 

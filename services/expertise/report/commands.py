@@ -135,6 +135,9 @@ class ComputeHouseholdIncome(BackdatableCommand):
     """
 
     incomes: dict[str, Money] = Field(max_length=31, examples=[{"0": "171000.00", "1": "0"}])
+    lives_alone: bool | None = Field(
+        None, description="Asked if a case was imported without a family. False is refused"
+    )
     findings: PrintedText
     signature: Signature | None = None
 

@@ -13,7 +13,8 @@ from services.expertise.report.commands import (
 from services.expertise.report.documents import build_report_document
 from services.expertise.report.domain import OfficialReport, ReportStepOutcome, ReportVerdict
 from services.expertise.report.income import build_income_report
-from services.expertise.report.refusals import HouseholdMemberIncomesMissing
+from services.expertise.report.refusals import HouseholdMemberIncomesMissing, HouseholdNotEntered
+from shared.case.answers import is_household_unknown
 from shared.case.case import Case
 from shared.case.entered_answers import accept_answers_of_step
 from shared.case.loading import load_case
@@ -104,6 +105,8 @@ async def assess_household_income(
     """
     means, members = case.procedure.means, len(list_household_names(case))
     assert means, "lint rejects a procedure that computes an income but defines no threshold"
+    if command.lives_alone is False and is_household_unknown(case):
+        raise HouseholdNotEntered
     if command.incomes.keys() != set(map(str, range(members))):
         raise HouseholdMemberIncomesMissing(members=members)
     entered = await load_entered_reference_amounts(work, case.edition.act.code)

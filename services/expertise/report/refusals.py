@@ -11,6 +11,13 @@ class HouseholdMemberIncomesMissing(Refused, code="incomes-missing"):
     param_names = ("members",)
 
 
+class HouseholdNotEntered(Refused):
+    """The applicant does not live alone, but the imported case has no family yet."""
+
+    status = 422
+    field = "/lives_alone"
+
+
 class NoReportToCorrect(Refused, code="nothing-reported"):
     """There is no filed report that could be corrected."""
 

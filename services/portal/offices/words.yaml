@@ -614,6 +614,8 @@ import-topic-column: {kk: "Тақырыпсыз баған", ru: "Столбец
 import-topic-comment: {kk: "Ұяшыққа түсініктеме", ru: "Комментарий к ячейке", en: "Cell comment"}
 import-topic-set-aside: {kk: "Жол жасырылған немесе сызылған", ru: "Строка скрыта или зачёркнута", en: "Hidden or struck through"}
 import-topic-payment: {kk: "Төленген күні жоқ", ru: "Нет даты выплаты", en: "No day of payment"}
+import-topic-conflict: {kk: "Көмек төленді ме? Жауаптар бір-біріне не кестеге қайшы", ru: "Выплачена ли помощь? Ответы расходятся между собой или с таблицей", en: "Was the help paid? The answers contradict each other or the table"}
+import-topic-changed: {kk: "Осы адамның жолы жауабыңыздан кейін өзгерді", ru: "Строка этого человека изменилась после вашего ответа", en: "This person's row has changed since your answer"}
 import-topic-rest: {kk: "Бір бөлігі ғана төленген. Қалғаны ше?", ru: "Выплачена только часть. Что с остатком?", en: "Only a part was paid. What about the rest?"}
 import-topic-spending: {kk: "Алушысыз сомалар: бұл басқа жолдарда жоқ шығыстар ма?", ru: "Суммы без получателей: это расходы, которых нет в других строках?", en: "Sums without people: is this spending that no other row holds?"}
 import-answer-no-bearing: {kk: "Төлемге әсер етпейді", ru: "На выплаты не влияет", en: "No bearing on payments"}

@@ -140,6 +140,6 @@ problems:
   row-has-no-household:
     title: {kk: "Отбасы құрамы белгісіз", ru: "Состав семьи неизвестен", en: "The family is unknown"}
     fix: {kk: "«Отбасы мүшелері» бағанын қосыңыз немесе отбасын кейін істе енгізіңіз. Оған дейін ештеңе есептелмейді, ал қайталап тағайындау тек өтініш беруші бойынша тексеріледі.", ru: "Добавьте столбец «Члены семьи» или внесите семью позже в деле. До этого ничего не рассчитывается, а повторное назначение проверяется только по заявителю.", en: "Add the column “Household”, or enter the family in the case later. Until then nothing is calculated, and only the applicant is checked for a second grant."}
-  row-counts-as-one-person:
-    title: {kk: "Табыс бір адамға есептеледі", ru: "Доход будет рассчитан на одного человека", en: "The income will be worked out for one person"}
-    fix: {kk: "Өтініш беруші жалғыз тұрмаса, «Отбасы мүшелері» бағанын қазір толтырыңыз: бұл қызметте оларды кейін қосу мүмкін емес.", ru: "Если заявитель живёт не один, заполните столбец «Члены семьи» сейчас: в этой услуге добавить их позже нельзя.", en: "Unless the applicant lives alone, fill in the column “Household” now. This service cannot add members later."}
+  row-imported-as-spending:
+    title: {kk: "Осы жол бойынша төленгені шығыс ретінде көшірілген", ru: "Выплаченное по этой строке уже перенесено как расход", en: "What this row has paid was imported as a spending"}
+    fix: {kk: "Жолды көшіру үшін алдымен сол шығыстың күшін жойыңыз. Жол көшірілмесе, шығыс есепте қалады, бірақ ештеңе төленбейді.", ru: "Чтобы перенести строку, сначала отмените тот расход. Если её не переносить, расход останется в учёте, но к выплате ничего не будет.", en: "To import the row, reverse that spending first. If you leave the row out, the spending stays and nothing is due."}

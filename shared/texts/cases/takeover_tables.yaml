@@ -71,6 +71,9 @@ problems:
   phone-not-kept:
     title: {kk: "Телефон сақталмайды", ru: "Телефон не будет сохранён", en: "The phone number will not be kept"}
     fix: {kk: "Ол керек болса, бір толық нөмір жазыңыз, мысалы +7 701 555 01 23.", ru: "Если он нужен, напишите один полный номер, например +7 701 555 01 23.", en: "If you need it, write one full number, like +7 701 555 01 23."}
+  answer-in-doubt:
+    title: {kk: "Жауаптар қайшы келеді немесе жол жауаптан кейін өзгерген", ru: "Ответы расходятся или строка изменилась после ответа", en: "The answers disagree, or the row has changed since its answer"}
+    fix: {kk: "Осы жолға бөлек жауап беріңіз.", ru: "Ответьте отдельно для этой строки.", en: "Answer for this row alone."}
   due-despite-end:
     title: {kk: "Жол бойынша ақша төленер еді, бірақ төлем аяқталған болуы мүмкін", ru: "По строке ушли бы деньги, хотя выплата, возможно, закончилась", en: "Money would be paid, although the payments may have ended"}
     detail: {kk: "Ескертпеде, толтырылған бағанның атауында немесе тақырыпта бас тарту, тоқтату, қайтыс болу не көшу туралы жазылған.", ru: "В примечании, названии заполненного столбца или заголовке упомянут отказ, прекращение, смерть или выезд.", en: "A note, a filled column's heading or a title mentions a refusal, a stop, a death or a move."}

@@ -236,6 +236,8 @@ fields:
 values:
   upheld: {kk: "Қарсылықты қабылдау", ru: "Принять возражение", en: "Uphold the objection"}
   not-upheld: {kk: "Қарсылықты қабылдамау", ru: "Отклонить возражение", en: "Reject the objection"}
+  lives-alone: {kk: "Жалғыз тұрады", ru: "Живёт один", en: "The applicant lives alone"}
+  has-family: {kk: "Отбасы бар", ru: "Есть семья", en: "There is a family"}
   sector-body: {kk: "Саланың уәкілетті органы", ru: "Уполномоченный орган отрасли", en: "Sector's authorised body"}
   local-executive-body: {kk: "Жергілікті атқарушы орган", ru: "Местный исполнительный орган", en: "Local executive body"}
   akim-apparatus: {kk: "Әкім аппараты", ru: "Аппарат акима", en: "Akim's apparatus"}

@@ -43,6 +43,10 @@ commands:
     fields: &incomes
       incomes:
         title: {kk: "Барлық айдағы табысы, теңге", ru: "Доход за все месяцы, тенге", en: "Total income for all months, tenge"}
+      lives_alone:
+        title: {kk: "Өтініш берушінің отбасы", ru: "Семья заявителя", en: "The applicant's family"}
+        verdict: [lives-alone, has-family]
+        hint: {kk: "Кестеде отбасы құрамы болмаған. Отбасы болса, оны алдымен кеңсе енгізеді", ru: "Состава семьи в таблице не было. Если семья есть, сначала её вносит канцелярия", en: "The table did not list the family. If there is one, a clerk must enter it first"}
       months: {title: {kk: "Неше айдың табысы жазылады", ru: "За сколько месяцев указать доход", en: "Number of months"}}
       findings: {title: {kk: "Қандай құжаттар бойынша", ru: "По каким документам", en: "Supporting documents"}}
   file-report:
@@ -81,6 +85,12 @@ problems:
       kk: Отбасының әр мүшесінің табысын жазыңыз; табысы жоқ болса – 0.
       ru: Укажите доход каждого члена семьи; если его нет – 0.
       en: Enter the income of each member, or 0 for a member without income.
+  household-not-entered:
+    title: {kk: Отбасы құрамы енгізілмеген, ru: Состав семьи не внесён, en: The family has not been entered}
+    fix:
+      kk: Кеңседен отбасын енгізуді сұраңыз немесе өтініш берушінің жалғыз тұратынын растаңыз.
+      ru: Попросите канцелярию внести семью или подтвердите, что заявитель живёт один.
+      en: Ask a clerk to enter the family, or confirm that the applicant lives alone.
   nothing-reported:
     title: {kk: Қорытынды әлі берілмеген, ru: Заключение ещё не дано, en: No report was filed yet}
     fix: {kk: Алдымен қорытынды беріңіз., ru: Сначала дайте заключение., en: File it first.}

@@ -142,9 +142,18 @@ async def test_page_imports_no_money_on_an_unanswered_guess(
     assert "its 2 000 tenge paid and 2 000 tenge due are not imported" in page.read("#records")
     await page.submit(name_answers(page, {"row 7": "paid-only"}), "Left out")
     assert len(page.select("#records s", "2 000")) == 2
+    await page.submit(name_answers(page, {"Text above": ""}), "Import the rows", 409)
+    with_new_note = file.name, with_second_child[1].replace("новый адрес".encode(), "не найден".encode())
+    await page.submit({**name_answers(page, {"Text above": "no-bearing"}), "file": with_new_note}, "Check again")
+    assert not page.select("[name=confirm]")
+    await page.submit(name_answers(page, {"I. ": "no-bearing"}), "Check again")
     await page.submit(button="Import the rows")
     newest, *_ = await head.client.get("/api/intake/v1/providers/sozak-social/imports")
     assert (newest["rows"], newest["paid"], newest["due"]) == (4, "6000.00", "7000.00")
+    await installation.wait_for_feed()
+    file.write_text("\n".join([lines[1], monthly.format(mother, 11, "")]))
+    again = await import_table(head.client, "sozak-social", file, {}, only_check=True)
+    assert [one["code"] for one in again["problems"]] == ["row-imported-as-spending"]
 
     await page.goto(PAGE)
     await page.submit({"file": (file.name, b"x" * 7_000_000)}, status=413)

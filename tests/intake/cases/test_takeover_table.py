@@ -12,6 +12,7 @@ from openpyxl.comments import Comment
 from openpyxl.styles import Font
 
 from reglament.demo.people import make_valid_iin_or_bin
+from services.intake.cases.takeover.table.answers import compute_id
 from services.intake.cases.takeover.table.catalogue import build_blank_workbook, build_catalogue
 from services.intake.cases.takeover.table.choices import Catalogue, Choice
 from services.intake.cases.takeover.table.matching import ReadRow, ReadTable, TableMatching
@@ -341,3 +342,43 @@ def test_answer_stays_with_its_row_when_a_column_is_matched(read, tmp_path: Path
     [row] = ReadTable.model_validate_json((tmp_path / "rows").read_bytes()).rows
     answers = {ReadRow.model_validate_json(row).id: "leave-out"}
     assert read(table, sheets={"": {"columns": {"D": "decided-on"}}}, answers=answers) == []
+
+
+def load_rows(folder: Path) -> tuple[list[ReadRow], dict[str, str]]:
+    """Return the rows of the last reading, and the ids of its questions by topic."""
+    found = ReadTable.model_validate_json((folder / "rows").read_bytes())
+    return list(map(ReadRow.model_validate_json, found.rows)), {one.topic: key for key, one in found.questions.items()}
+
+
+@pytest.mark.parametrize(
+    ("paid_on", "answers", "expected"),
+    [
+        ("", {"titles": "unpaid", "text": "paid"}, "help"),
+        ("", {"titles": "paid", "name": "unpaid"}, "benefit"),
+        ("", {"titles": "paid", "payment": "unpaid"}, "conflict"),
+        ("25.03.2026", {"column": "unpaid"}, "conflict"),
+        ("25.03.2026", {"row": "unpaid"}, "benefit"),
+        ("", {"text": "ended", "row": "unpaid"}, "leave-out"),
+        ("", {"payment": "paid", "text": "unpaid", "row": "ended"}, "leave-out"),
+    ],
+)
+def test_answers_that_disagree(read, tmp_path: Path, paid_on: str, answers: dict[str, str], expected: str) -> None:
+    headings = "ИИН;ФИО;Вид помощи;Решение;Сумма;Дата выплаты;Прочее"
+    table = f"{headings}\n{IIN};Ким Ян;hardship;20.03.2026;9000;{paid_on};текст"
+    read(table)
+    [row], ids = load_rows(tmp_path)
+    ids |= {"row": row.id, "text": compute_id(ids["column"], "текст"), "name": compute_id(ids.get("payment"), "Ким Ян")}
+    read(table, answers={ids[name]: answer for name, answer in answers.items()})
+    [row], ids = load_rows(tmp_path)
+    assert ("conflict" if "conflict" in ids else row.effect or row.fields["kind"]) == expected
+
+
+def test_answer_fits_only_the_row_that_was_seen(read, tmp_path: Path) -> None:
+    read(f"№;{HEADINGS}\n1;{ROW}")
+    [row], _ = load_rows(tmp_path)
+    answers = {row.id: "leave-out"}
+    other = f"№;{HEADINGS}\n1;{ROW.replace('17300', '4325')}"
+    assert [one["sum"] for one in read(f"{other}\n2;{ROW}", answers=answers)] == ["4325"]
+    read(other, answers=answers)
+    [row], ids = load_rows(tmp_path)
+    assert [(note.question, note.answer) for note in row.notes if note.is_alarming] == [(ids["changed"], None)]

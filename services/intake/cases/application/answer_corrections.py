@@ -16,6 +16,7 @@ from services.intake.cases.application.refusals import (
 )
 from services.intake.cases.application.typed_answers import ApplicantAnswers
 from shared.case.answers import (
+    can_enter_imported_household,
     collect_answers_by_step,
     is_household_unknown,
     is_past_last_decision,
@@ -66,7 +67,8 @@ async def correct_typed_answers(
     _require_examined_rows_stay(stored, corrected, of_officials, is_household_reordered=is_reordered)
     _require_same_steps(case, before, after)
     require_answers_fit_event(corrected | of_officials)
-    if household != old_household or (command.household is not None and is_household_unknown(case)):
+    is_first_entry = form.household_rows and command.household is not None and is_household_unknown(case)
+    if household != old_household or is_first_entry:
         application.record_correction(CORRECTED_HOUSEHOLD_FIELD, old_household, household, command.reason, at)
     for start in range(0, len(changed), MAX_ANSWERS_PER_EVENT):
         paths = changed[start : start + MAX_ANSWERS_PER_EVENT]
@@ -87,7 +89,7 @@ def _check_members(case: Case, given: Sequence[HouseholdMemberInput] | None) -> 
             HouseholdMemberInput.model_construct(number=m.number.text or "", name=m.name.text or "")
             for m in case.household
         ]
-    if case.procedure.form.household_rows is None:
+    if case.procedure.form.household_rows is None and not can_enter_imported_household(case):
         raise RegistrationFieldNotFound
     raise_combined_request_errors(check_household(given, case.registered.applicant.number.text or "", case.procedure))
     return given

@@ -32,7 +32,7 @@ from services.intake.cases.application.schemas import get_corrected_form_answers
 from services.intake.cases.recipient_list.available_commands import list_commands_for_benefit_recipients
 from services.intake.identity.account.known_names import NAME_CONFIRMATION_FIELD_SCHEMA
 from shared.case import corrections
-from shared.case.answers import is_past_last_decision
+from shared.case.answers import can_enter_imported_household, is_past_last_decision
 from shared.case.case import Case
 from shared.case.deadlines.total_deadline import BRING_DOCUMENTS_STEP_KIND
 from shared.case.money.payment_details import pays_money_to_applicant
@@ -171,7 +171,7 @@ def _build_registration_correction_command(case: Case, language: Language) -> Ca
     """
     fields, representative = get_corrected_registration_fields(case), case.registered.representative
     project = _build_schema_of_correctable_answers(case, language)
-    has_household = HOUSEHOLD_ROWS_CODE in project["properties"]
+    has_household = HOUSEHOLD_ROWS_CODE in project["properties"] or can_enter_imported_household(case)
     is_correctable = {
         "representative_name": representative is not None and representative == get_representative(case),
         "address": not case.procedure.people,

@@ -217,7 +217,7 @@ class CorrectRegistration(Command):
     representative_name: NameText | None = None
     project: FormAnswers | None = Field(None, examples=[{"title": "Наубайхана мен дүкен"}])
     household: HouseholdInput | None = Field(
-        None, description="All members of the household, if the procedure's form has the rows `household`"
+        None, description="All members, if the form has the rows `household`, or an imported case has an income test"
     )
     payment: PaymentInput | None = None
     at: EffectiveTime = None

@@ -81,6 +81,7 @@ async def _take_over_row(
     if isinstance(keyed.row, SpendingRow):
         assert checked.published
         work.save_aggregate(Spending(record, _describe_spending(work, origin, keyed.row, checked.published)))
+        await _take_keys(work, keyed.family_keys, keyed.content, record)
     else:
         assert checked.draft
         await _register_case(work, origin, record, checked.draft, people[keyed.holders[0]])

@@ -17,7 +17,7 @@ from services.intake.cases.takeover.drafts import CaseDraft, ImportOrigin, check
 from services.intake.cases.takeover.editions import ProviderEditions
 from services.intake.cases.takeover.keys import KeyedRow
 from services.intake.cases.takeover.projections import query_applications_by_member
-from services.intake.cases.takeover.rows import CaseRow, RunningCaseRow, SignedContractRow, SpendingRow
+from services.intake.cases.takeover.rows import CaseRow, GrantRow, RunningCaseRow, SignedContractRow, SpendingRow
 from services.intake.identity.account.domain import Account
 from shared.case.annulment import is_annulled
 from shared.case.loading import load_case
@@ -102,9 +102,15 @@ class RowChecker:
 
     async def _prefetch(self, batch: Sequence[KeyedRow]) -> None:
         accounts = [Account.create_id(keyed.holders[0]) for keyed in batch if keyed.holders]
-        await self.work.prefetch_events((), [*accounts, *(RowKey.create_id(key) for one in batch for key in one.keys)])
+        keys = [key for keyed in batch for key in keyed.keys]
+        keys += (keyed.key_as_spending for keyed in batch if self._may_repeat_spending(keyed))
+        await self.work.prefetch_events((), [*accounts, *map(RowKey.create_id, keys)])
         known = [await self.work.find_aggregate(Account, stream) for stream in accounts]
         await self.work.prefetch_events(str(one) for account in known if account for one in account.applications)
+
+    def _may_repeat_spending(self, keyed: KeyedRow) -> bool:
+        """A confirmed import does not ask, because its own spending may stand for a second row with the same key."""
+        return self.origin.id == UNASSIGNED_ID and isinstance(keyed.row, GrantRow)
 
     async def _check_row(self, keyed: KeyedRow) -> CheckedRow:
         row, checked = keyed.row, CheckedRow(keyed)
@@ -118,6 +124,9 @@ class RowChecker:
             checked.problems += check_row_against_procedure(row, published, today)
             await self._draft_case(checked, row, published, today)
         await self._check_keys(checked)
+        may_repeat = self._may_repeat_spending(keyed) and not checked.is_repeated
+        if may_repeat and await self._find_live_key(keyed.key_as_spending, "spending"):
+            checked.problems.append(refusals.RowImportedAsSpending())
         if keyed.day_key and checked.is_new:
             await self._place_among_equal_spendings(checked)
         if checked.draft and checked.is_new:
@@ -224,10 +233,9 @@ class RowChecker:
         if draft.due and not (row.iban or row.cash):
             checked.warnings.append(refusals.RowHasNoAccount())
         procedure = draft.published.edition.procedure
-        if not row.household and procedure.form.household_rows:
+        has_income_test = procedure.means and isinstance(row, RunningCaseRow)
+        if not row.household and (procedure.form.household_rows or has_income_test):
             checked.warnings.append(refusals.RowHasNoHousehold())
-        elif not row.household and procedure.means and isinstance(row, RunningCaseRow):
-            checked.warnings.append(refusals.RowCountsAsOnePerson())
 
     async def _find_account(self, checked: CheckedRow, holder: str) -> Account | None:
         account = await self.work.find_aggregate(Account, Account.create_id(holder))

@@ -26,6 +26,7 @@ class KeyedRow(BaseModel):
     - `content`: tells a repeated row from one with other values.
     - `holders` and `marks`: the digests and pseudonyms of the applicant and then of the household.
     - `family_keys`: one for each of them with the row's benefit. A later row finds a family's grant by any of them.
+      A spending that stands for a person's row has that row's `key_as_spending` here.
     - `day_key`: shared by the spendings of one day and sum. The first check turns it into a numbered key in `keys`.
     """
 
@@ -36,6 +37,10 @@ class KeyedRow(BaseModel):
     marks: tuple[str, ...] = ()
     family_keys: tuple[str, ...] = ()
     day_key: str = ""
+
+    @property
+    def key_as_spending(self) -> str:
+        return f"{self.keys[0]}:spent"
 
 
 def add_keys_to_row(secret: bytes, provider: str, row: TakeoverRow) -> KeyedRow:

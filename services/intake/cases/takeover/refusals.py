@@ -252,8 +252,8 @@ class RowHasNoHousehold(Refused):
     field = "/household"
 
 
-class RowCountsAsOnePerson(Refused):
-    """A warning: the row lists no household, and this procedure takes one only at registration."""
+class RowImportedAsSpending(Refused):
+    """What the row has paid was imported earlier as a spending, and would count twice."""
 
     status = 422
-    field = "/household"
+    field = "/sum"

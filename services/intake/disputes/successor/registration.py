@@ -10,7 +10,7 @@ from services.intake.cases.application.registration import (
     StoredRepresentative,
 )
 from services.intake.cases.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
-from shared.case.case import FIRST_APPLIED_AT_KEY, Case
+from shared.case.case import FIRST_APPLIED_AT_KEY, IMPORTED_AT_KEY, Case
 from shared.case.deadlines.timeline import list_filed_application_documents
 from shared.case.money.held_grant import find_grant_already_awarded_to_applicant
 from shared.case.people.representation import get_representative, get_representative_name
@@ -57,6 +57,8 @@ def _build_time_limit_start_times(case: Case, at: datetime) -> dict[str, datetim
     """
     earlier, decision = case.registered.moments, find_last_decision(case)
     first = {FIRST_APPLIED_AT_KEY: case.applied_at, FIRST_DECISION_TIME_KEY: decision.at if decision else at}
+    if case.imported_at:
+        first[IMPORTED_AT_KEY] = case.imported_at
     return first | earlier | {name: at for name in ("receipt", "call-close") if name in earlier}
 
 

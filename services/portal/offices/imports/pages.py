@@ -7,8 +7,10 @@ from typing import NamedTuple
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError, encode_path_segment
+from services.portal.api_types import TablePreview
 from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS
 from services.portal.offices.imports.table_form import (
+    Matching,
     SentTable,
     build_choice_name,
     get_column_key,
@@ -36,7 +38,10 @@ async def imports_page(visit: PortalRequestContext) -> Response:
     form = await visit.request.form()
     table = await read_sent_table(form)
     try:
+        table = await _drop_outdated_answers(visit, table)
         if "confirm" in form:
+            if table.matching != form.get("matching") and (await _fetch_preview(visit, table))["unanswered"]:
+                return await _render_preview(visit, table, 409)
             return await _confirm_table(visit, table, str(form["confirm"]), str(form.get("key", "")))
         show, _, page = str(form.get("view") or f"{form.get('show', 'all')} {form.get('page', 1)}").partition(" ")
         return await _render_preview(visit, table, show=show, page=page)
@@ -54,6 +59,31 @@ async def _render_imports(visit: PortalRequestContext, status: int = 200, **valu
     return visit.render_page("offices/imports/imports.html", status, provider=provider, imports=imports, **values)
 
 
+async def _fetch_preview(
+    visit: PortalRequestContext, table: SentTable, show: str = "all", page: str = "1"
+) -> TablePreview:
+    return await visit.api.post(
+        "/api/intake/v1/providers/{provider}/imports/tables/checks",
+        provider=visit.request.path_params["provider"],
+        files={"file": (table.name, table.content)},
+        data={"matching": table.matching, "show": show, "page": page},
+        timeout=DOWNLOAD_TIMEOUT_SECONDS,
+    )
+
+
+async def _drop_outdated_answers(visit: PortalRequestContext, table: SentTable) -> SentTable:
+    """An answer to a whole question must not cover a text that only the corrected file has."""
+    matching = Matching.model_validate_json(table.matching)
+    if not (table.replaced and matching.answers):
+        return table
+    before = await _fetch_preview(visit, table._replace(content=table.replaced))
+    digests = {question["id"]: question["digest"] for question in before["questions"]}
+    for question in (await _fetch_preview(visit, table))["questions"]:
+        if question["digest"] != digests.get(question["id"]):
+            matching.answers.pop(question["id"], None)
+    return table._replace(matching=matching.model_dump_json())
+
+
 async def _render_preview(
     visit: PortalRequestContext,
     table: SentTable,
@@ -63,13 +93,7 @@ async def _render_preview(
     page: str = "1",
     **values: object,
 ) -> Response:
-    preview = await visit.api.post(
-        "/api/intake/v1/providers/{provider}/imports/tables/checks",
-        provider=visit.request.path_params["provider"],
-        files={"file": (table.name, table.content)},
-        data={"matching": table.matching, "show": show, "page": page},
-        timeout=DOWNLOAD_TIMEOUT_SECONDS,
-    )
+    preview = await _fetch_preview(visit, table, show, page)
     values |= {"problems": group_problems(preview["problems"]), "warnings": group_problems(preview["warnings"])}
     values["total"] = {
         "paid": str(sum(Decimal(one["paid"]) for one in preview["totals"])),

@@ -47,9 +47,12 @@ class Matching(BaseModel):
 
 
 class SentTable(NamedTuple):
+    """`replaced` is the file that the answers were given for, if a corrected one came with them."""
+
     name: str
     content: bytes
     matching: str
+    replaced: bytes = b""
 
     @property
     def encoded(self) -> str:
@@ -83,7 +86,7 @@ async def read_sent_table(form: FormData) -> SentTable:
     except (ValidationError, ValueError):
         raise ForgedForm from None
     if isinstance(upload := form.get("file"), UploadFile) and upload.filename:
-        return SentTable(upload.filename, await upload.read(), matching.model_dump_json())
+        return SentTable(upload.filename, await upload.read(), matching.model_dump_json(), content)
     return SentTable(str(form.get("name") or "table"), content, matching.model_dump_json())
 
 

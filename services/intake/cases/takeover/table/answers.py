@@ -7,6 +7,8 @@ from hashlib import sha256
 from services.intake.cases.takeover.table.matching import Answer, ReadRow
 
 ID_LENGTH = 12
+ROW_ID_SEPARATOR = "-"
+ANSWERS_ABOUT_PAYMENT: frozenset[Answer | None] = frozenset(("paid", "unpaid"))
 
 
 def compute_id(*parts: object) -> str:
@@ -14,8 +16,15 @@ def compute_id(*parts: object) -> str:
     return sha256(repr(parts).encode()).hexdigest()[:ID_LENGTH]
 
 
+def override_answer(wider: Answer | None, own: Answer) -> Answer:
+    """Whether help was paid and whether payments go on are two matters. A row's answer settles only its own."""
+    if wider is None or "no-bearing" in (wider, own):
+        return own
+    return own if (wider in ANSWERS_ABOUT_PAYMENT) == (own in ANSWERS_ABOUT_PAYMENT) else wider
+
+
 def apply_answers(read: ReadRow, answers: set[Answer | None]) -> None:
-    if read.is_partly_paid and answers & {"unpaid", "ended"}:
+    if read.is_partly_paid and answers & {"unpaid", "ended", "paid-only"}:
         read.fields["sum" if "ended" in answers else "paid"] = read.paid
     elif "unpaid" in answers and read.is_one_time:
         read.fields.pop("paid_on", None)

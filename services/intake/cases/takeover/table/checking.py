@@ -12,7 +12,7 @@ from pydantic import TypeAdapter, ValidationError
 from services.intake.cases.takeover import handlers
 from services.intake.cases.takeover.checking import CheckedRow
 from services.intake.cases.takeover.commands import ImportedFile
-from services.intake.cases.takeover.refusals import RowDiffersFromImported
+from services.intake.cases.takeover.refusals import RowDiffersFromImported, RowImportedAsSpending
 from services.intake.cases.takeover.results import CheckResult
 from services.intake.cases.takeover.rows import SpendingRow, TakeoverRow
 from services.intake.cases.takeover.table import refusals
@@ -88,6 +88,8 @@ class _RowTyper:
     unanswered: set[Refused] = field(default_factory=set)
     _unchecked: deque[tuple[int, ReadRow]] = field(default_factory=deque)
     _spendings: dict[int, SpendingRow] = field(default_factory=dict)
+    _spent_keys: dict[int, str] = field(default_factory=dict)
+    _spent_earlier: set[int] = field(default_factory=set)
     _distinct_outcomes: dict[RowOutcome, RowOutcome] = field(default_factory=dict)
 
     def iter_rows_taken_out(self) -> Iterator[TakeoverRow]:
@@ -113,6 +115,9 @@ class _RowTyper:
         if read.effect == "leave-out" or (checked.draft and not checked.paid):
             self._note_outcome(index, "left-out", checked)
         elif grant and not is_imported:
+            self._spent_keys[index] = checked.keyed.key_as_spending
+            if any(isinstance(one, RowImportedAsSpending) for one in checked.problems):
+                self._spent_earlier.add(index)
             self._spendings[index] = SpendingRow(
                 row=row.row,
                 sheet=row.sheet,
@@ -151,6 +156,10 @@ class _RowTyper:
     def compare_with_table(self, checked: CheckedRow) -> None:
         """Call this for every typed row, in their order."""
         index, read = self._unchecked.popleft()
+        if key := self._spent_keys.get(index):
+            checked.keyed = checked.keyed.model_copy(update={"family_keys": (key,)})
+        if checked.is_new and index in self._spent_earlier:
+            checked.problems.append(RowImportedAsSpending())
         if checked.is_new and read.paid not in (None, checked.paid):
             checked.problems.append(refusals.PaidSumDisagrees(sum=f"{checked.paid:.2f}").attach_to_field("/paid"))
         state: RowState = "problem" if checked.problems else "repeated" if checked.is_repeated else "new"
@@ -168,6 +177,8 @@ class _RowTyper:
         topics = {source.topic for source in alarms}
         if "set-aside" in topics:
             return refusals.RecordSetAside().attach_to_field("/number")
+        if topics & {"conflict", "changed"}:
+            return refusals.AnswerInDoubt().attach_to_field("/number")
         if "payment" in topics:
             return refusals.ValueNotChosen().attach_to_field("/kind")
         sheet = next(one for one in self.found.sheets if one.name == alarms[0].sheet)

@@ -41,7 +41,7 @@ def _describe_row(table: UploadedTable, index: int, outcome: RowOutcome, titles:
     fields = read.fields
     notes = [(table.found.questions[note.question], note) for note in read.notes]
     is_undecided = outcome.state == "question" and any(
-        one.topic == "payment" and not note.answer for one, note in notes
+        one.topic in ("payment", "conflict") and not note.answer for one, note in notes
     )
     subject = ("benefit", "benefit") if "benefit" in fields else ("service", "procedure")
     named = (

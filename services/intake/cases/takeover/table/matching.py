@@ -11,7 +11,9 @@ LEAVE_OUT = "-"
 MAX_MATCHED_TEXT_LENGTH = 300
 MatchedText = Annotated[str, Field(max_length=MAX_MATCHED_TEXT_LENGTH)]
 Answer = Literal["no-bearing", "paid", "unpaid", "ended", "paid-only", "leave-out"]
-Topic = Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending"]
+Topic = Literal[
+    "titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending", "conflict", "changed"
+]
 
 
 class SheetMatching(BaseModel):

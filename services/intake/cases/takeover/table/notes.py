@@ -11,7 +11,13 @@ from datetime import date
 from openpyxl.utils import get_column_letter
 
 from services.intake.cases.takeover.table import cells
-from services.intake.cases.takeover.table.answers import apply_answers, compute_id
+from services.intake.cases.takeover.table.answers import (
+    ANSWERS_ABOUT_PAYMENT,
+    ROW_ID_SEPARATOR,
+    apply_answers,
+    compute_id,
+    override_answer,
+)
 from services.intake.cases.takeover.table.choices import ValueMatcher
 from services.intake.cases.takeover.table.headings import get_cell_text
 from services.intake.cases.takeover.table.matching import Answer, Note, QuestionSource, ReadRow, Topic
@@ -40,7 +46,10 @@ def quote_row(row: TableRow) -> str:
 
 
 class SheetNotes:
-    """Pass it a sheet's rows in order. `dismissed` are the positions of the columns that the user chose not to read."""
+    """Pass it a sheet's rows in order. `dismissed` are the positions of the columns that the user chose not to read.
+
+    `lost_id_parts` come from the ids of answered rows that the file no longer has.
+    """
 
     def __init__(
         self,
@@ -49,7 +58,10 @@ class SheetNotes:
         dismissed: set[int],
         matcher: ValueMatcher,
         questions: dict[str, QuestionSource],
+        lost_id_parts: set[str],
     ) -> None:
+        self._lost_id_parts = lost_id_parts
+        self._lines_above: list[str] = []
         self._place = ""
         self._has_places_in_addresses = False
         self._name = sheet.name or ""
@@ -91,6 +103,7 @@ class SheetNotes:
             self._spans_settlements = last in named
         elif not self._spans_settlements:
             self._subtitles = []
+        self._lines_above = self._lines_since_record
         self._lines_since_record = []
 
     def find_place(self, address: str) -> str:
@@ -110,9 +123,7 @@ class SheetNotes:
 
     def annotate(self, read: ReadRow, record: RecordReader, *, is_set_aside: bool) -> None:
         """Give the row its id and its notes, and apply their answers."""
-        identity = str(record.values.get("iin") or quote_row(record.row.row))
-        self._equal_rows[identity] += 1
-        read.id = compute_id(self._name, identity, self._equal_rows[identity])
+        read.id = self._identify_row(read, record, is_set_aside=is_set_aside)
         name = quote_cell(str(read.fields.get("name", "")))
         notes = [self._titles, *self._subtitles, *self._iter_unread_cells(read, record)]
         notes += (self._build_note("comment", quote_cell(one)) for one in self._comments.pop(record.row.row.number, ()))
@@ -123,20 +134,52 @@ class SheetNotes:
         if read.is_partly_paid:
             notes.append(self._build_note("rest", name))
         if own := self._answers.get(read.id):
-            notes = [note._replace(answer=own) for note in notes]
-        if read.is_one_time and record.lacks_proof_of_payment:
-            notes.append(self._ask_about_payment(record, name, notes))
+            notes = [note._replace(answer=override_answer(note.answer, own)) for note in notes]
+        elif self._lost_id_parts.intersection(read.id.split(ROW_ID_SEPARATOR)):
+            notes.append(self._build_note("changed", quote_row(record.row.row), is_alarming=True))
         read.notes = notes
-        apply_answers(read, {"leave-out"} if record.is_left_out else {note.answer for note in notes})
+        answers = {own, *(note.answer for note in notes)}
+        if read.is_one_time:
+            payment = self._settle_payment(read, record, name)
+            answers = {payment, *(answers if read.is_partly_paid else answers - ANSWERS_ABOUT_PAYMENT)}
+        apply_answers(read, {"leave-out"} if record.is_left_out else answers)
 
-    def _ask_about_payment(self, record: RecordReader, name: str, notes: list[Note]) -> Note:
-        """An answer about the row's own text, such as a status, goes before that for all rows."""
+    def _identify_row(self, read: ReadRow, record: RecordReader, *, is_set_aside: bool) -> str:
+        """An answer fits only the row as it was seen. Its IIN or its name finds the row again after a change."""
+        row = record.row.row
+        texts = [str(cell) for cell in row.cells if cell and not isinstance(cell, UnreadableCell)]
+        position = str(record.row.cells.get("position", ""))
+        if position in texts and not any(map(str.isalpha, position)):
+            texts.remove(position)
+        content = compute_id(texts, self._comments.get(row.number), self._lines_above, is_set_aside)
+        self._equal_rows[content] += 1
+        parts = (content, self._equal_rows[content]), read.fields.get("number"), read.fields.get("name")
+        return ROW_ID_SEPARATOR.join(compute_id(self._name, part) for part in parts if part)
+
+    def _settle_payment(self, read: ReadRow, record: RecordReader, name: str) -> Answer | None:
+        """Return whether one-time help was paid. Add a question if nothing says so, or if the answers disagree."""
         is_implied = "kind" in record.codes or record.values.get("paid") or self._has_title_of_given_help
-        note = self._build_note("payment", name, is_alarming=not is_implied)
-        telling: tuple[Answer, ...] = ("unpaid", "paid")
-        given = {one.answer for one in notes}
-        answer = next((one for one in telling if one in given), note.answer)
-        return note._replace(answer=answer if answer in (*telling, "leave-out") else None)
+        asked = [self._build_note("payment", name, is_alarming=not is_implied)] if record.lacks_proof_of_payment else []
+        if (own := self._answers.get(read.id)) in ANSWERS_ABOUT_PAYMENT:
+            read.notes += (note._replace(answer=own) for note in asked)
+            return own
+        telling = [note for note in (*read.notes, *asked) if note.answer in ANSWERS_ABOUT_PAYMENT]
+        claims = {note.answer for note in list(filter(self._has_answer_of_its_own, telling)) or telling}
+        if claims and (record.values.get("paid-on") or record.values.get("paid")) and not read.is_partly_paid:
+            claims.add("paid")
+        if len(claims) > 1 and not read.is_partly_paid:
+            read.notes += (note for note in asked if note.answer)
+            asked = [self._build_note("conflict", name, is_alarming=True)]
+            claims = set()
+        claims = claims or {note.answer for note in asked}
+        options: tuple[Answer, ...] = ("paid", "unpaid", "leave-out")
+        answer = next((one for one in options if one in claims), None)
+        read.notes += (note._replace(answer=answer) for note in asked)
+        return answer
+
+    def _has_answer_of_its_own(self, note: Note) -> bool:
+        """Return whether the answer is about the row's own text, and not about a column or a section."""
+        return note not in self._subtitles and compute_id(note.question, note.text) in self._answers
 
     def _iter_unread_cells(self, read: ReadRow, record: RecordReader) -> Iterator[Note]:
         row = record.row

@@ -20,6 +20,7 @@ MAX_LISTED_TEXTS = 3000
 QUOTED_TOPICS = ("subtitle", "column", "comment")
 _OPTIONS_BY_TOPIC: dict[Topic, list[Answer]] = {
     "payment": ["paid", "unpaid", "leave-out"],
+    "conflict": ["paid", "unpaid", "leave-out"],
     "rest": ["unpaid", "ended", "leave-out"],
     "spending": ["paid", "leave-out"],
 }
@@ -110,6 +111,7 @@ class QuestionCollector:
             ],
             is_alarming=any(one.is_alarming for one in mentions),
             distinct_texts=len(by_text),
+            digest=compute_id(source.lines, sorted(by_text)),
         )
 
     def _summarize(self, key: str, mentions: list[_Mention]) -> AskedRows:

@@ -9,6 +9,7 @@ from openpyxl.utils import get_column_letter
 from openpyxl.utils.cell import range_boundaries
 
 from services.intake.cases.takeover.table import headings, refusals
+from services.intake.cases.takeover.table.answers import ROW_ID_SEPARATOR
 from services.intake.cases.takeover.table.choices import Catalogue, ValueMatcher
 from services.intake.cases.takeover.table.matching import (
     MatchedColumn,
@@ -49,8 +50,11 @@ def read_office_table(
     progress: ProgressCallback = ignore_progress,
 ) -> TableValidationResult:
     """Write a `ReadTable` to `into`. Its rows are there also if others have problems, so that all can be checked."""
-    reader = _OfficeTableReader(ValueMatcher(catalogue, matching), max_rows, progress)
-    rows = [row.model_dump_json(exclude_defaults=True).encode() for row in reader.read_file(file)]
+    reader = _OfficeTableReader(ValueMatcher(catalogue, matching), max_rows, progress, set())
+    rows = reader.read_rows_as_json(file)
+    if lost := {part for key in reader.unused_row_answers for part in key.split(ROW_ID_SEPARATOR)}:
+        reader = _OfficeTableReader(ValueMatcher(catalogue, matching), max_rows, progress, lost)
+        rows = reader.read_rows_as_json(file)
     reader.found.rows = rows if reader.records <= max_rows else []
     reader.found.values = list(islice(reader.matcher.seen.values(), MAX_LISTED_VALUES))
     reader.found.unused_matches = reader.matcher.list_unused_matches()[:MAX_LISTED_VALUES]
@@ -62,7 +66,9 @@ class _OfficeTableReader(TableChecker[ReadRow]):
     reads_workbook_as_shown = True
     _notes: SheetNotes
 
-    def __init__(self, matcher: ValueMatcher, max_rows: int, progress: ProgressCallback) -> None:
+    def __init__(
+        self, matcher: ValueMatcher, max_rows: int, progress: ProgressCallback, lost_id_parts: set[str]
+    ) -> None:
         super().__init__(headings.load_table_definition(), self._read_row, progress)
         self.matcher, self.max_rows, self.found, self.records = matcher, max_rows, ReadTable(), 0
         self._headings: headings.MatchedHeadings | None = None
@@ -71,6 +77,11 @@ class _OfficeTableReader(TableChecker[ReadRow]):
         self._merged_by_row: dict[int, list[int]] = {}
         self._missing: set[tuple[str, str]] = set()
         self._used_keys: set[str] = set()
+        self._lost_id_parts = lost_id_parts
+        self.unused_row_answers = {key for key in matcher.matching.answers if ROW_ID_SEPARATOR in key}
+
+    def read_rows_as_json(self, file: Path) -> list[bytes]:
+        return [row.model_dump_json(exclude_defaults=True).encode() for row in self.read_file(file)]
 
     def iter_valid_rows(self, sheets: Iterator[TableSheet]) -> Iterator[ReadRow]:
         if unknown := self.matcher.find_unknown_code():
@@ -133,7 +144,7 @@ class _OfficeTableReader(TableChecker[ReadRow]):
             self._check_titles(above)
             titles = [] if named or _UNNAMED_SHEET_PATTERN.fullmatch(name) else [name]
             titles += filter(None, map(quote_row, above))
-            self._notes = SheetNotes(sheet, titles, dismissed, self.matcher, self.found.questions)
+            self._notes = SheetNotes(sheet, titles, dismissed, self.matcher, self.found.questions, self._lost_id_parts)
         return sheet._replace(rows=chain(top, sheet.rows))
 
     def _match_columns(self, header: TableRow, below: Sequence[TableRow], chosen: dict[str, str]) -> set[int]:
@@ -190,6 +201,7 @@ class _OfficeTableReader(TableChecker[ReadRow]):
             row.add_error_at(position, MergedCells())
         read = record.read()
         self._notes.annotate(read, record, is_set_aside=is_set_aside)
+        self.unused_row_answers.discard(read.id)
         if read.effect == "leave-out":
             row.clear_errors()
             self.found.left_out.setdefault(sheet.name, []).append(row.row.number)

@@ -141,3 +141,7 @@ class RestDisagrees(TableImportError):
 
 class CellShowsHashes(TableImportError):
     """The cell holds `########`, which a spreadsheet program shows in a column that is too narrow."""
+
+
+class AnswerInDoubt(TableImportError):
+    """The answers about the row contradict each other or its payment, or the row has changed since its answer."""

@@ -47,6 +47,7 @@ class TableQuestion(AskedRows, QuestionSource):
     options: list[Answer]
     texts: list[AskedText] = Field(description="If there are many, the unanswered and rare ones")
     distinct_texts: int
+    digest: str = Field(description="Changes with its texts. An answer to the whole question may then no longer fit")
     is_alarming: bool = Field(description="One of the texts seems to say that no money, or other money, is owed")
 
 
