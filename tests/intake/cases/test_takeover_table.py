@@ -167,6 +167,44 @@ def test_end_of_payments_is_noticed(read, tmp_path: Path, table: str, has_ended:
     assert any(note.is_alarming for note in ReadRow.model_validate_json(row).notes) == has_ended
 
 
+def list_open_texts(folder: Path) -> list[str]:
+    found = ReadTable.model_validate_json((folder / "rows").read_bytes())
+    notes = [note for note in ReadRow.model_validate_json(found.rows[0]).notes if not note.answer]
+    assert not any(note.is_alarming for note in notes)
+    return [text for note in notes for text in (note.text, *found.questions[note.question].lines) if text]
+
+
+@pytest.mark.parametrize(
+    "table",
+    [
+        change_cell("ФИО", "Ким Ян скончался"),
+        change_cell("Дата решения", "скончался, №5 от 20.03.2026"),
+        *(f"{HEADINGS};{heading}\n{ROW};12 скончался" for heading in ("Адрес", "Телефон", "Номер дела")),
+        *(f"{HEADINGS};Прочее\n{ROW};{start} скончался" for start in ("=>", '"Забота"', "а " * 300)),
+        f"№;{HEADINGS};№\nскончался;{ROW};1",
+        f"{HEADINGS};;Ким скончался\n{ROW}",
+        f"{HEADINGS}\n{ROW}\nИтого;;;;17300;;Ким скончался",
+        f"{HEADINGS};Прочее\n{ROW}\n;;;;;;скончался\n{ROW}",
+    ],
+)
+def test_remark_is_asked_about(read, tmp_path: Path, table: str) -> None:
+    assert read(table)[0]["sum"] == "17300"
+    assert "скончался" in " ".join(list_open_texts(tmp_path))
+
+
+def test_plain_cells_raise_no_question(read, tmp_path: Path) -> None:
+    read(f"{HEADINGS};Адрес;Телефон;Номер дела\n{ROW};ул. Абая 1, кв. 2;нет;АСП-12\nИтого;;;;17300")
+    assert list_open_texts(tmp_path) == []
+
+
+def test_answer_that_contradicts_the_row_settles_nothing(read, tmp_path: Path) -> None:
+    read(table := f"{HEADINGS};Прочее\n{ROW};возврат")
+    *_, key = ReadTable.model_validate_json((tmp_path / "rows").read_bytes()).questions
+    for answer, still_open in (("unpaid", ["возврат"]), ("paid", [])):
+        read(table, answers={key: answer})
+        assert list_open_texts(tmp_path) == still_open
+
+
 def test_status_leaves_a_decided_row_out(read) -> None:
     assert read(f"{HEADINGS};Статус\n{ROW};архив\n{ROW};действует", values={"step": {"архив": "-"}}) == [EXPECTED]
 

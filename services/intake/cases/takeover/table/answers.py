@@ -23,6 +23,20 @@ def override_answer(wider: Answer | None, own: Answer) -> Answer:
     return own if (wider in ANSWERS_ABOUT_PAYMENT) == (own in ANSWERS_ABOUT_PAYMENT) else wider
 
 
+def contradicts_row(answer: Answer | None, read: ReadRow) -> bool:
+    """`paid` and `unpaid` change only one-time help, so they settle nothing for another row that says otherwise."""
+    match answer, read.fields:
+        case "unpaid", {"kind": "spending"} | {"paid_through": date()}:
+            return True
+        case "unpaid", {"kind": "contract", "paid": paid}:
+            return bool(paid)
+        case "paid", {"kind": "benefit", "paid_through": None}:
+            return True
+        case "paid", {"kind": "contract", "paid": paid, "sum": whole}:
+            return paid != whole
+    return False
+
+
 def apply_answers(read: ReadRow, answers: set[Answer | None]) -> None:
     if read.is_partly_paid and answers & {"unpaid", "ended", "paid-only"}:
         read.fields["sum" if "ended" in answers else "paid"] = read.paid

@@ -16,6 +16,7 @@ from services.intake.cases.takeover.table.answers import (
     ROW_ID_SEPARATOR,
     apply_answers,
     compute_id,
+    contradicts_row,
     override_answer,
 )
 from services.intake.cases.takeover.table.choices import ValueMatcher
@@ -35,10 +36,13 @@ _GIVEN_HELP_PATTERN = re.compile(
 
 
 def quote_cell(cell: CellValue | UnreadableCell) -> str:
-    if cell is None or isinstance(cell, UnreadableCell):
+    if cell is None:
         return ""
+    if isinstance(cell, UnreadableCell):
+        cell = cell.written
     written = f"{cell:%d.%m.%Y}" if isinstance(cell, date) else text(cell)
-    return written if len(written) <= MAX_QUOTE_LENGTH else written[:MAX_QUOTE_LENGTH] + "…"
+    half = MAX_QUOTE_LENGTH // 2  # The latest remark is usually at the end.
+    return written if len(written) <= MAX_QUOTE_LENGTH else f"{written[:half]} … {written[-half:]}"
 
 
 def quote_row(row: TableRow) -> str:
@@ -83,6 +87,10 @@ class SheetNotes:
         """A line is a subtitle if a record follows, and otherwise a footnote."""
         self._lines_since_record.append(line)
 
+    def add_comment(self, number: int, written: str) -> None:
+        """Unless that row turns out to be a record, the text is asked about for the whole sheet."""
+        self._comments[number] = [*self._comments.get(number, ()), written]
+
     def end_section(self) -> None:
         """After a total, the subtitle may no longer apply. It is still asked about."""
         self._subtitles = [note._replace(is_alarming=False) for note in self._subtitles]
@@ -119,7 +127,10 @@ class SheetNotes:
 
     def end_sheet(self) -> None:
         comments = (quote_cell(comment) for of_row in self._comments.values() for comment in of_row)
-        self._questions[self._titles.question].lines += [*comments, *self._lines_since_record][:MAX_LINES_AROUND_TABLE]
+        lines = list(dict.fromkeys([*comments, *self._lines_since_record]))
+        if (surplus := len(lines) - MAX_LINES_AROUND_TABLE) > 0:
+            lines = [*sorted(lines, key=cells.mentions_end)[surplus:], f"… (+{surplus})"]
+        self._questions[self._titles.question].lines += lines
 
     def annotate(self, read: ReadRow, record: RecordReader, *, is_set_aside: bool) -> None:
         """Give the row its id and its notes, and apply their answers."""
@@ -127,8 +138,8 @@ class SheetNotes:
         name = quote_cell(str(read.fields.get("name", "")))
         notes = [self._titles, *self._subtitles, *self._iter_unread_cells(read, record)]
         notes += (self._build_note("comment", quote_cell(one)) for one in self._comments.pop(record.row.row.number, ()))
-        if is_set_aside:
-            notes.append(self._build_note("set-aside", name, is_alarming=True))
+        if is_set_aside or record.row.row.may_be_set_aside:
+            notes.append(self._build_note("set-aside", name, is_alarming=is_set_aside))
         if read.fields.get("kind") == "spending" and "kind" not in record.codes:
             notes.append(self._build_note("spending", ""))
         if read.is_partly_paid:
@@ -137,6 +148,7 @@ class SheetNotes:
             notes = [note._replace(answer=override_answer(note.answer, own)) for note in notes]
         elif self._lost_id_parts.intersection(read.id.split(ROW_ID_SEPARATOR)):
             notes.append(self._build_note("changed", quote_row(record.row.row), is_alarming=True))
+        notes = [note._replace(answer=None) if contradicts_row(note.answer, read) else note for note in notes]
         read.notes = notes
         answers = {own, *(note.answer for note in notes)}
         if read.is_one_time:
@@ -193,7 +205,9 @@ class SheetNotes:
                 is_alarming = is_alarming_status or column.code == "paid-on"
             else:
                 is_empty = is_placeholder_for_no_value(written) or cells.says_nothing_was_paid(written)
-                is_alarming = not is_empty and cells.mentions_end(written, heading)
+                is_alarming = not (is_empty or isinstance(cell, UnreadableCell)) and cells.mentions_end(
+                    written, heading
+                )
             letter = get_column_letter(position + 1)
             note = self._build_note("column", written, letter, heading, is_alarming=is_alarming)
             yield note._replace(answer=note.answer or "no-bearing") if position in self._dismissed else note

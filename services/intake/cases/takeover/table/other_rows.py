@@ -51,6 +51,13 @@ def is_remark(row: TableRowReader) -> bool:
     return any(map(str.isalpha, "".join(own))) and not any(map(_TOTAL_PATTERN.match, own))
 
 
+def list_words_beside_total(row: TableRowReader) -> list[str]:
+    """Return what a total says beyond a label of one word, or repeated headings say beyond the first ones."""
+    cells = (cell for at, cell in enumerate(row.row.cells) if cell not in row.headings.row.cells[at : at + 1])
+    texts = [cell for cell in cells if isinstance(cell, str) and any(map(str.isalpha, cell))]
+    return texts if len(" ".join(texts).split()) > 1 else []
+
+
 def has_date(row: TableRowReader) -> bool:
     columns = (column for column in row.headings.columns.values() if column.reads == "day")
     return any(isinstance(parse_quietly(row, column.code), date) for column in columns)

@@ -82,6 +82,8 @@ class QuestionCollector:
                 quotes.append(f"{source.heading}: {note.text}" if source.heading else note.text)
             elif source.topic == "payment" and not note.is_alarming:
                 yield "paid-on", refusals.PaymentNotShown()
+            elif source.topic == "set-aside" and not note.is_alarming:
+                yield "iin", refusals.RecordSetAside()
             elif source.topic == "spending" and note.question not in self._warned:
                 yield "kind", refusals.SpendingIsGuess()
             elif note.question not in self._warned:

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import chain, islice
+from itertools import chain, islice, pairwise
 from pathlib import Path
 
 from openpyxl.utils import get_column_letter
@@ -10,6 +10,7 @@ from openpyxl.utils.cell import range_boundaries
 
 from services.intake.cases.takeover.table import headings, refusals
 from services.intake.cases.takeover.table.answers import ROW_ID_SEPARATOR
+from services.intake.cases.takeover.table.cells import mentions_end
 from services.intake.cases.takeover.table.choices import Catalogue, ValueMatcher
 from services.intake.cases.takeover.table.matching import (
     MatchedColumn,
@@ -20,7 +21,13 @@ from services.intake.cases.takeover.table.matching import (
     TableMatching,
 )
 from services.intake.cases.takeover.table.notes import SheetNotes, quote_cell, quote_row
-from services.intake.cases.takeover.table.other_rows import has_date, is_record, is_remark, parse_quietly
+from services.intake.cases.takeover.table.other_rows import (
+    has_date,
+    is_record,
+    is_remark,
+    list_words_beside_total,
+    parse_quietly,
+)
 from services.intake.cases.takeover.table.records import RecordReader
 from services.intake.cases.takeover.table.vocabulary import load_vocabulary
 from shared.refusal import Refused
@@ -34,7 +41,7 @@ from shared.tables.headings import (
 )
 from shared.tables.refusals import MergedCells, RowAboveHeadings, TooManyRows
 from shared.tables.rows import TableRowReader
-from shared.tables.sheets import TableRow, TableSheet, UnreadableCell
+from shared.tables.sheets import TableRow, TableSheet, UnreadableCell, is_blank
 
 MAX_EXAMPLE_LENGTH = 40
 MAX_LISTED_VALUES = 500
@@ -118,8 +125,27 @@ class _OfficeTableReader(TableChecker[ReadRow]):
             else:
                 others.append(cell_range)
                 self._merged_notes[top, left - 1] = bottom
-        yield from super().parse_rows(sheet._replace(merged=tuple(others)), sheet_headings)
+        self._note_remarks_in_headings(sheet_headings)
+        rows = self._attach_continued_notes(sheet.rows, sheet_headings)
+        yield from super().parse_rows(sheet._replace(rows=rows, merged=tuple(others)), sheet_headings)
         self._notes.end_sheet()
+
+    def _note_remarks_in_headings(self, sheet_headings: SheetHeadings) -> None:
+        """A remark may stand apart from the headings, or a subtitle may have passed for their second level."""
+        for at, (before, cell) in enumerate(pairwise((None, *sheet_headings.row.cells))):
+            is_remark_there = mentions_end(cell) if at in sheet_headings.columns else at and is_blank(before)
+            if is_remark_there and not is_blank(cell):
+                self._notes.add_comment(sheet_headings.row.number, quote_cell(cell))
+
+    def _attach_continued_notes(self, rows: Iterator[TableRow], sheet_headings: SheetHeadings) -> Iterator[TableRow]:
+        """A line that has text only in unread columns, and not at its start, may go on from the row above."""
+        columns = sheet_headings.columns
+        first = min(columns, default=0)
+        for row, below in pairwise(chain(rows, [TableRow(0, ())])):
+            filled = (at for at, cell in enumerate(below.cells) if not is_blank(cell))
+            if all(at > first and at not in columns for at in filled) and (written := quote_row(below)):
+                self._notes.add_comment(row.number, written)
+            yield row
 
     def _open_sheet(self, sheet: TableSheet) -> TableSheet | None:
         """Find the sheet's headings. Return None if the user leaves the sheet out."""
@@ -189,6 +215,8 @@ class _OfficeTableReader(TableChecker[ReadRow]):
                 self._notes.add_line(quote_row(row.row))
             else:
                 self._notes.end_section()
+                if words := list_words_beside_total(row):
+                    self._notes.add_comment(row.row.number, " ".join(words))
             return None
         self.records += 1
         if self.records > self.max_rows:

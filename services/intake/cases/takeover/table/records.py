@@ -8,6 +8,7 @@ from functools import partial
 from typing import Any
 
 from services.intake.cases.takeover.table import cells, refusals
+from services.intake.cases.takeover.table.asides import iter_columns_with_asides
 from services.intake.cases.takeover.table.choices import Service, ValueMatcher
 from services.intake.cases.takeover.table.headings import MONTH_COLUMNS, get_cell_text
 from services.intake.cases.takeover.table.matching import LEAVE_OUT, ReadRow
@@ -30,7 +31,7 @@ _COLUMNS_THAT_A_GRANT_IGNORES = ("step", "reached-on", "reference")
 class RecordReader:
     """Reads one row. Errors go to `row`, and the columns that the whole sheet lacks go to `missing`.
 
-    `place` may name the settlement. `unused_cells` are in known columns, but mean nothing for this row.
+    `place` may name the settlement. `unused_cells` are in known columns, but say more than is read from them.
     """
 
     row: TableRowReader
@@ -88,14 +89,20 @@ class RecordReader:
         unused = [] if kind in ("case", "spending") else list(_COLUMNS_THAT_A_GRANT_IGNORES)
         unused += ["step"] if kind == "spending" else []
         unused += MONTH_COLUMNS if kind == "contract" else ["unpaid-rest"]
-        if any(map(str.isalpha, str(self.row.cells.get("position", "")))):
-            unused.append("position")
+        unused += iter_columns_with_asides(self.row)
+        if self._has_column("decided-on") and kind not in ("case", "spending"):
+            unused.append("date")
+        if kind == "help" and self.values.get("paid") is None:
+            unused.append("paid")
+        for position, column in self.row.headings.columns.items():
+            if column.code == "position" and get_cell_text(self.row.row, position).strip("0123456789.) "):
+                self.unused_cells[position] = self.row.row.cells[position]
         for code in self.row.cells.keys() & unused:
             self.unused_cells[self.row.headings.get_column_position(code)] = self.row.cells[code]
 
     def _read_cells(self) -> None:
         for code, cell in self.row.cells.items():
-            if isinstance(cell, str) and cell.startswith("###"):
+            if isinstance(cell, str) and cell.lstrip().startswith("##"):
                 self.row.cells[code] = UnreadableCell(refusals.CellShowsHashes)
         paid_on = self.row.cells.get("paid-on")
         if isinstance(paid_on, str) and not (re.search("[0-9]", paid_on) or is_placeholder_for_no_value(paid_on)):
@@ -103,6 +110,8 @@ class RecordReader:
         decision = self.row.cells.get("decided-on")
         if both := isinstance(decision, str) and _NUMBER_AND_DAY_PATTERN.fullmatch(decision[:200].strip()):
             self.values["decision-number"], self.row.cells["decided-on"] = both.groups()
+            if words := both.string[: both.start(1 if both[1] else 2)].removesuffix("от ").strip("№ "):
+                self.unused_cells[self.row.headings.get_column_position("decided-on")] = words
         self.values |= self.row.read_values([column for column in self.row.headings.columns.values() if column.reads])
         if "further-paid" in self.values:
             self._add_further_payments()
@@ -115,7 +124,7 @@ class RecordReader:
                 try:
                     if isinstance(cell, UnreadableCell):
                         raise cell.refused
-                    if str(cell).startswith("###"):
+                    if str(cell).lstrip().startswith("##"):
                         raise refusals.CellShowsHashes
                     self.values["paid"] = (self.values.get("paid") or 0) + (people.amount(cell) or 0)
                 except Refused as refused:
@@ -243,6 +252,8 @@ class RecordReader:
             return None
         heading = get_cell_text(self.row.headings.row, self.row.headings.get_column_position("paid-through"))
         cell, is_until = self.values.get("paid-through"), bool(_UNTIL_PATTERN.match(heading))
+        if cell == 0 and self.row.row.has_saved_results:  # A formula gives 0 for an empty cell.
+            cell = None
         month: cells.Month | None = self._try(
             "paid-through", partial(cells.read_last_paid_month, cell, may_exclude_month=is_until)
         )
