@@ -5209,7 +5209,7 @@ class AskedText(TypedDict):
 
 @final
 class TableQuestion(TypedDict):
-    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending", "conflict", "changed"]
+    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending", "conflict", "changed", "ended-elsewhere"]
     sheet: str
     column: str
     heading: str
@@ -5223,6 +5223,7 @@ class TableQuestion(TypedDict):
     due: str | None
     options: list[Literal["no-bearing", "paid", "unpaid", "ended", "paid-only", "leave-out"]]
     texts: list[AskedText]
+    other_texts: list[str]
     distinct_texts: int
     digest: str
     is_alarming: bool
@@ -5230,7 +5231,7 @@ class TableQuestion(TypedDict):
 
 @final
 class UnreadText(TypedDict):
-    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending", "conflict", "changed"]
+    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending", "conflict", "changed", "ended-elsewhere"]
     heading: str
     text: str
 

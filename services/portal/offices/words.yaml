@@ -615,6 +615,8 @@ import-topic-comment: {kk: "Ұяшыққа түсініктеме", ru: "Ком�
 import-topic-set-aside: {kk: "Жол жасырылған немесе сызылған", ru: "Строка скрыта или зачёркнута", en: "Hidden or struck through"}
 import-topic-payment: {kk: "Төленген күні жоқ", ru: "Нет даты выплаты", en: "No day of payment"}
 import-topic-conflict: {kk: "Көмек төленді ме? Жауаптар бір-біріне не кестеге қайшы", ru: "Выплачена ли помощь? Ответы расходятся между собой или с таблицей", en: "Was the help paid? The answers contradict each other or the table"}
+import-other-texts: {kk: "Ортақ жауап мыналарға да қатысты:", ru: "Общий ответ относится и к этим записям:", en: "An answer for all also covers:"}
+import-topic-ended-elsewhere: {kk: "Осы адамның басқа жолында төлемдер аяқталған. Ал мұнда ше?", ru: "В другой строке этого человека выплаты прекращены. А в этой?", en: "Payments have ended in another row of this person. And in this one?"}
 import-topic-changed: {kk: "Осы адамның жолы жауабыңыздан кейін өзгерді", ru: "Строка этого человека изменилась после вашего ответа", en: "This person's row has changed since your answer"}
 import-topic-rest: {kk: "Бір бөлігі ғана төленген. Қалғаны ше?", ru: "Выплачена только часть. Что с остатком?", en: "Only a part was paid. What about the rest?"}
 import-topic-spending: {kk: "Алушысыз сомалар: бұл басқа жолдарда жоқ шығыстар ма?", ru: "Суммы без получателей: это расходы, которых нет в других строках?", en: "Sums without people: is this spending that no other row holds?"}

@@ -69,7 +69,7 @@ problems:
   row-month-too-late:
     title: {kk: "Көмек бұл айға дейін аяқталады", ru: "Помощь заканчивается раньше этого месяца", en: "The benefit ends before this month"}
     detail: {kk: "Соңғы мүмкін ай: {last}.", ru: "Последний возможный месяц: {last}.", en: "The last possible month is {last}."}
-    fix: {kk: "Айларды және шешім күнін тексеріңіз.", ru: "Проверьте месяцы и дату решения.", en: "Check the months and the day of the decision."}
+    fix: {kk: "Айларды және шешім күнін тексеріңіз. Мерзімді қысқартсаңыз, кейінгі айлар жаңа шешімсіз төленбейді.", ru: "Проверьте месяцы и дату решения. Если сократить срок, более поздние месяцы не будут выплачены без нового решения.", en: "Check the months and the day of the decision. If you shorten the period, the later months are not paid without a new decision."}
   row-needs-amount:
     title: {kk: "Сұралған сома көрсетілмеген", ru: "Не указана запрошенная сумма", en: "The requested sum is missing"}
     fix: {kk: "Өтініштегі соманы енгізіңіз.", ru: "Впишите сумму из заявления.", en: "Enter the sum from the application."}
@@ -86,7 +86,7 @@ problems:
   row-differs-from-imported:
     title: {kk: "Бұл жол бұрын басқа деректермен көшірілген", ru: "Эта строка уже перенесена с другими данными", en: "This row was imported with other values"}
     detail: {kk: "Ол {number} ісіне айналды.", ru: "Она стала делом {number}.", en: "It became case {number}."}
-    fix: {kk: "Бұрынғы деректер қате болса, алдымен сол істі көшіруді болдырмаңыз. Әйтпесе жолды алып тастаңыз.", ru: "Если прежние данные неверны, сначала отмените перенос того дела. Иначе уберите строку.", en: "If the earlier values are wrong, first reverse that case's takeover. Otherwise remove the row."}
+    fix: {kk: "Бұрынғы деректер қате болса, алдымен сол істі көшіруді болдырмаңыз. Жолды алып тастасаңыз, істе бұрынғы сомалар қалады: содан бері төленгені есепке алынбайды.", ru: "Если прежние данные неверны, сначала отмените перенос того дела. Если убрать строку, в деле останутся прежние суммы: выплаченное с тех пор учтено не будет.", en: "If the earlier values are wrong, first reverse that case's takeover. Without the row, the case keeps its earlier sums, and what was paid since is not counted."}
   row-repeats-case:
     title: {kk: "Бұл адамда мұндай іс бар", ru: "У этого человека уже есть такое дело", en: "This person already has such a case"}
     detail: {kk: "{number} ісінде дәл осы өтініш немесе сол кезеңге дәл осы көмек бар.", ru: "В деле {number} то же заявление или та же помощь за тот же период.", en: "Case {number} has the same application, or the same benefit for the same period."}

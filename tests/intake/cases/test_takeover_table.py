@@ -420,3 +420,12 @@ def test_answer_fits_only_the_row_that_was_seen(read, tmp_path: Path) -> None:
     read(other, answers=answers)
     [row], ids = load_rows(tmp_path)
     assert [(note.question, note.answer) for note in row.notes if note.is_alarming] == [(ids["changed"], None)]
+
+
+def test_end_in_one_row_is_asked_about_in_the_persons_other_rows(read, tmp_path: Path) -> None:
+    table = f"{HEADINGS};Примечание\n{ROW};\n{ROW.replace('17300', '4325')};скончалась"
+    read(table)
+    (_, noted), _ = load_rows(tmp_path)
+    read(table, answers={noted.id: "ended"})
+    (other, _), ids = load_rows(tmp_path)
+    assert (ids["ended-elsewhere"], None) in [(note.question, note.answer) for note in other.notes]

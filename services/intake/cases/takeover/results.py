@@ -24,7 +24,6 @@ PROBLEMS_THAT_SUGGEST_REMOVAL = (
     refusals.RowIsOwnClaim,
     refusals.RowRepeatsRow,
     refusals.RowRepeatsCase,
-    refusals.RowDiffersFromImported,
     refusals.SpendingMayBeImported,
     refusals.ContractMayBeRepeated,
 )

@@ -164,6 +164,8 @@ class _RowTyper:
             checked.problems.append(refusals.PaidSumDisagrees(sum=f"{checked.paid:.2f}").attach_to_field("/paid"))
         state: RowState = "problem" if checked.problems else "repeated" if checked.is_repeated else "new"
         self._note_outcome(index, state, checked)
+        if read.paid not in (None, checked.paid):
+            self.outcomes[index] = RowOutcome(state)
         alarms = [self.found.questions[note.question] for note in read.notes if note.is_alarming and not note.answer]
         if not (alarms and checked.is_new):
             return

@@ -12,7 +12,17 @@ MAX_MATCHED_TEXT_LENGTH = 300
 MatchedText = Annotated[str, Field(max_length=MAX_MATCHED_TEXT_LENGTH)]
 Answer = Literal["no-bearing", "paid", "unpaid", "ended", "paid-only", "leave-out"]
 Topic = Literal[
-    "titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending", "conflict", "changed"
+    "titles",
+    "subtitle",
+    "column",
+    "comment",
+    "set-aside",
+    "payment",
+    "rest",
+    "spending",
+    "conflict",
+    "changed",
+    "ended-elsewhere",
 ]
 
 
@@ -118,6 +128,10 @@ class ReadRow(BaseModel):
     is_one_time: bool = False
     notes: list[Note] = []
     effect: Answer | None = None
+
+    @property
+    def is_ended(self) -> bool:
+        return any(note.answer == "ended" for note in self.notes)
 
     @property
     def is_partly_paid(self) -> bool:

@@ -7,6 +7,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import date
+from typing import NamedTuple
 
 from openpyxl.utils import get_column_letter
 
@@ -49,11 +50,19 @@ def quote_row(row: TableRow) -> str:
     return quote_cell(" ".join(map(quote_cell, row.cells)))
 
 
-class SheetNotes:
-    """Pass it a sheet's rows in order. `dismissed` are the positions of the columns that the user chose not to read.
+class Doubts(NamedTuple):
+    """What is known only after the whole file has been read once.
 
-    `lost_id_parts` come from the ids of answered rows that the file no longer has.
+    - `lost_id_parts`: from the ids of answered rows that the file no longer has.
+    - `ended_people`: the IINs whose payments an answer has ended in some of their rows, but not in all.
     """
+
+    lost_id_parts: set[str]
+    ended_people: set[object]
+
+
+class SheetNotes:
+    """Pass it a sheet's rows in order. `dismissed` are the positions of the columns that the user chose not to read."""
 
     def __init__(
         self,
@@ -62,9 +71,9 @@ class SheetNotes:
         dismissed: set[int],
         matcher: ValueMatcher,
         questions: dict[str, QuestionSource],
-        lost_id_parts: set[str],
+        doubts: Doubts,
     ) -> None:
-        self._lost_id_parts = lost_id_parts
+        self._doubts = doubts
         self._lines_above: list[str] = []
         self._place = ""
         self._has_places_in_addresses = False
@@ -76,6 +85,7 @@ class SheetNotes:
         self._questions = questions
         self._ids: dict[tuple[Topic, str], str] = {}
         self._equal_rows = Counter[str]()
+        self._names: set[str] = set()
         self._subtitles: list[Note] = []
         self._spans_settlements = False
         self._lines_since_record: list[str] = []
@@ -135,7 +145,7 @@ class SheetNotes:
     def annotate(self, read: ReadRow, record: RecordReader, *, is_set_aside: bool) -> None:
         """Give the row its id and its notes, and apply their answers."""
         read.id = self._identify_row(read, record, is_set_aside=is_set_aside)
-        name = quote_cell(str(read.fields.get("name", "")))
+        name = self._name_row(read)
         notes = [self._titles, *self._subtitles, *self._iter_unread_cells(read, record)]
         notes += (self._build_note("comment", quote_cell(one)) for one in self._comments.pop(record.row.row.number, ()))
         if is_set_aside or record.row.row.may_be_set_aside:
@@ -144,9 +154,11 @@ class SheetNotes:
             notes.append(self._build_note("spending", ""))
         if read.is_partly_paid:
             notes.append(self._build_note("rest", name))
+        if read.fields.get("number") in self._doubts.ended_people and all(note.answer != "ended" for note in notes):
+            notes.append(self._build_note("ended-elsewhere", name))
         if own := self._answers.get(read.id):
             notes = [note._replace(answer=override_answer(note.answer, own)) for note in notes]
-        elif self._lost_id_parts.intersection(read.id.split(ROW_ID_SEPARATOR)):
+        elif self._doubts.lost_id_parts.intersection(read.id.split(ROW_ID_SEPARATOR)):
             notes.append(self._build_note("changed", quote_row(record.row.row), is_alarming=True))
         notes = [note._replace(answer=None) if contradicts_row(note.answer, read) else note for note in notes]
         read.notes = notes
@@ -155,6 +167,13 @@ class SheetNotes:
             payment = self._settle_payment(read, record, name)
             answers = {payment, *(answers if read.is_partly_paid else answers - ANSWERS_ABOUT_PAYMENT)}
         apply_answers(read, {"leave-out"} if record.is_left_out else answers)
+
+    def _name_row(self, read: ReadRow) -> str:
+        """Rows with one name must not share an answer."""
+        name = quote_cell(str(read.fields.get("name", "")))
+        is_repeated = name in self._names
+        self._names.add(name)
+        return f"{name} (#{read.fields['row']})" if name and is_repeated else name
 
     def _identify_row(self, read: ReadRow, record: RecordReader, *, is_set_aside: bool) -> str:
         """An answer fits only the row as it was seen. Its IIN or its name finds the row again after a change."""
@@ -205,9 +224,8 @@ class SheetNotes:
                 is_alarming = is_alarming_status or column.code == "paid-on"
             else:
                 is_empty = is_placeholder_for_no_value(written) or cells.says_nothing_was_paid(written)
-                is_alarming = not (is_empty or isinstance(cell, UnreadableCell)) and cells.mentions_end(
-                    written, heading
-                )
+                is_readable = not isinstance(cell, UnreadableCell)
+                is_alarming = is_readable and not is_empty and cells.mentions_end(written, heading)
             letter = get_column_letter(position + 1)
             note = self._build_note("column", written, letter, heading, is_alarming=is_alarming)
             yield note._replace(answer=note.answer or "no-bearing") if position in self._dismissed else note

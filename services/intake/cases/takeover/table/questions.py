@@ -1,6 +1,6 @@
 """Gathers the notes of all rows into the preview's questions, and warns of those that have no answer."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from decimal import Decimal
@@ -70,6 +70,8 @@ class QuestionCollector:
         source = self.table.found.questions[note.question]
         if source.topic == "titles" and not source.lines:
             return False
+        if source.topic == "ended-elsewhere" and not (note.answer or outcome.due):
+            return False
         matters = read.fields["kind"] != "case" or note.is_alarming
         return bool(note.answer) or (matters and outcome.state in ("new", "problem"))
 
@@ -102,7 +104,10 @@ class QuestionCollector:
         for mention in (one for one in mentions if one.text):
             by_text[mention.text].append(mention)
         limit = min(MAX_TEXTS_PER_QUESTION, MAX_LISTED_TEXTS // len(self._mentions))
-        listed = sorted(by_text, key=lambda text: _rank_text(by_text[text]))[:limit]
+        wordings = Counter(map(_strip_numbers, by_text))
+        ranked = sorted(by_text, key=lambda text: (*_rank_text(by_text[text]), wordings[_strip_numbers(text)]))
+        listed = ranked[:limit]
+        unlisted = {_strip_numbers(text): text for text in ranked[limit:] if source.topic in QUOTED_TOPICS}
         is_one_time = any(one.is_one_time for one in mentions)
         return TableQuestion(
             **dict(source),
@@ -112,6 +117,7 @@ class QuestionCollector:
                 AskedText(**dict(self._summarize(compute_id(key, text), by_text[text])), text=text) for text in listed
             ],
             is_alarming=any(one.is_alarming for one in mentions),
+            other_texts=list(unlisted.values()),
             distinct_texts=len(by_text),
             digest=compute_id(source.lines, sorted(by_text)),
         )
@@ -127,6 +133,10 @@ class QuestionCollector:
             paid=add_sums([one.paid for one in outcomes.values()]),
             due=add_sums([one.due for one in outcomes.values()]),
         )
+
+
+def _strip_numbers(text: str) -> str:
+    return "".join(filter(str.isalpha, text))
 
 
 def _rank_text(mentions: list[_Mention]) -> tuple[bool, bool, int]:

@@ -20,7 +20,7 @@ from services.intake.cases.takeover.table.matching import (
     TableFinding,
     TableMatching,
 )
-from services.intake.cases.takeover.table.notes import SheetNotes, quote_cell, quote_row
+from services.intake.cases.takeover.table.notes import Doubts, SheetNotes, quote_cell, quote_row
 from services.intake.cases.takeover.table.other_rows import (
     has_date,
     is_record,
@@ -57,10 +57,10 @@ def read_office_table(
     progress: ProgressCallback = ignore_progress,
 ) -> TableValidationResult:
     """Write a `ReadTable` to `into`. Its rows are there also if others have problems, so that all can be checked."""
-    reader = _OfficeTableReader(ValueMatcher(catalogue, matching), max_rows, progress, set())
+    reader = _OfficeTableReader(ValueMatcher(catalogue, matching), max_rows, progress, Doubts(set(), set()))
     rows = reader.read_rows_as_json(file)
-    if lost := {part for key in reader.unused_row_answers for part in key.split(ROW_ID_SEPARATOR)}:
-        reader = _OfficeTableReader(ValueMatcher(catalogue, matching), max_rows, progress, lost)
+    if any(doubts := reader.find_doubts()):
+        reader = _OfficeTableReader(ValueMatcher(catalogue, matching), max_rows, progress, doubts)
         rows = reader.read_rows_as_json(file)
     reader.found.rows = rows if reader.records <= max_rows else []
     reader.found.values = list(islice(reader.matcher.seen.values(), MAX_LISTED_VALUES))
@@ -73,9 +73,7 @@ class _OfficeTableReader(TableChecker[ReadRow]):
     reads_workbook_as_shown = True
     _notes: SheetNotes
 
-    def __init__(
-        self, matcher: ValueMatcher, max_rows: int, progress: ProgressCallback, lost_id_parts: set[str]
-    ) -> None:
+    def __init__(self, matcher: ValueMatcher, max_rows: int, progress: ProgressCallback, doubts: Doubts) -> None:
         super().__init__(headings.load_table_definition(), self._read_row, progress)
         self.matcher, self.max_rows, self.found, self.records = matcher, max_rows, ReadTable(), 0
         self._headings: headings.MatchedHeadings | None = None
@@ -84,8 +82,19 @@ class _OfficeTableReader(TableChecker[ReadRow]):
         self._merged_by_row: dict[int, list[int]] = {}
         self._missing: set[tuple[str, str]] = set()
         self._used_keys: set[str] = set()
-        self._lost_id_parts = lost_id_parts
-        self.unused_row_answers = {key for key in matcher.matching.answers if ROW_ID_SEPARATOR in key}
+        self._doubts = doubts
+        self._ended_people: set[object] = set()
+        self._continued_people: set[object] = set()
+        self._unused_row_answers = {key for key in matcher.matching.answers if ROW_ID_SEPARATOR in key}
+
+    def _note_answers(self, read: ReadRow) -> None:
+        self._unused_row_answers.discard(read.id)
+        if number := read.fields.get("number"):
+            (self._ended_people if read.is_ended else self._continued_people).add(number)
+
+    def find_doubts(self) -> Doubts:
+        lost = {part for key in self._unused_row_answers for part in key.split(ROW_ID_SEPARATOR)}
+        return Doubts(lost, self._ended_people & self._continued_people)
 
     def read_rows_as_json(self, file: Path) -> list[bytes]:
         return [row.model_dump_json(exclude_defaults=True).encode() for row in self.read_file(file)]
@@ -170,7 +179,7 @@ class _OfficeTableReader(TableChecker[ReadRow]):
             self._check_titles(above)
             titles = [] if named or _UNNAMED_SHEET_PATTERN.fullmatch(name) else [name]
             titles += filter(None, map(quote_row, above))
-            self._notes = SheetNotes(sheet, titles, dismissed, self.matcher, self.found.questions, self._lost_id_parts)
+            self._notes = SheetNotes(sheet, titles, dismissed, self.matcher, self.found.questions, self._doubts)
         return sheet._replace(rows=chain(top, sheet.rows))
 
     def _match_columns(self, header: TableRow, below: Sequence[TableRow], chosen: dict[str, str]) -> set[int]:
@@ -229,7 +238,7 @@ class _OfficeTableReader(TableChecker[ReadRow]):
             row.add_error_at(position, MergedCells())
         read = record.read()
         self._notes.annotate(read, record, is_set_aside=is_set_aside)
-        self.unused_row_answers.discard(read.id)
+        self._note_answers(read)
         if read.effect == "leave-out":
             row.clear_errors()
             self.found.left_out.setdefault(sheet.name, []).append(row.row.number)

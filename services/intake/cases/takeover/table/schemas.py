@@ -46,6 +46,7 @@ class TableQuestion(AskedRows, QuestionSource):
 
     options: list[Answer]
     texts: list[AskedText] = Field(description="If there are many, the unanswered and rare ones")
+    other_texts: list[str] = Field(description="The rest, with one example of those that differ only in numbers")
     distinct_texts: int
     digest: str = Field(description="Changes with its texts. An answer to the whole question may then no longer fit")
     is_alarming: bool = Field(description="One of the texts seems to say that no money, or other money, is owed")
