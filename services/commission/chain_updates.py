@@ -12,6 +12,7 @@ from shared.case.money.payment_details import get_payment_details
 from shared.case.money.payment_status import ZERO_TENGE
 from shared.case.obligations.grant import get_earlier_obligations
 from shared.case.obligations.succession import summarize_obligations
+from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.money import Standing, StandingChanged
 from shared.contracts.obligations import ObligationsInherited
@@ -32,6 +33,13 @@ async def when_case_changes_then_update_its_chain(work: UnitOfWork, row: EventRo
         _pass_obligations_on(work, chain)
 
 
+async def when_payment_changes_then_update_later_obligations(work: UnitOfWork, row: EventRow) -> None:
+    """A cancelled decision is paid until it is replaced, and the day of its payment may start a successor's time limits."""
+    case = await load_case(work, row.subject or "")
+    if case.procedure.obligations and find_decision_cancelled_event(case):
+        await when_case_changes_then_update_its_chain(work, row)
+
+
 def _pass_account_to_late_successors(work: UnitOfWork, chain: list[Case]) -> None:
     """A change misses a successor that has not reached this service."""
     latest: PaymentDetailsChanged | None = None
@@ -45,12 +53,10 @@ def _pass_account_to_late_successors(work: UnitOfWork, chain: list[Case]) -> Non
 
 def _pass_obligations_on(work: UnitOfWork, chain: list[Case]) -> None:
     for case, successor in pairwise(chain):
-        if case.procedure.obligations and (earlier := summarize_obligations(case)) != get_earlier_obligations(
-            successor
-        ):
-            work.record_integration_event(
-                successor.subject, ObligationsInherited(happened_at=work.now, earlier=earlier)
-            )
+        earlier = summarize_obligations(case) if case.procedure.obligations else None
+        if earlier and earlier != get_earlier_obligations(successor):
+            inherited = ObligationsInherited(happened_at=work.now, earlier=earlier)
+            work.record_integration_event(successor.subject, inherited)
 
 
 def _has_own_money(case: Case) -> bool:

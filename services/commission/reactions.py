@@ -17,7 +17,10 @@ from services.commission.benefits.recipient_list.recalculation import (
 )
 from services.commission.benefits.recipient_list.unbanked import when_list_is_paid_then_hold_next_batch
 from services.commission.benefits.stop.cancelled_stops import when_stop_is_cancelled_then_resume_benefit
-from services.commission.chain_updates import when_case_changes_then_update_its_chain
+from services.commission.chain_updates import (
+    when_case_changes_then_update_its_chain,
+    when_payment_changes_then_update_later_obligations,
+)
 from services.commission.contract.handlers import close_contract_if_decision_was_cancelled
 from services.commission.decisions.review.raises import when_benefit_is_raised_then_raise_next
 from services.commission.payments.contract.account import (
@@ -40,11 +43,18 @@ from shared.case.erasure import when_a_person_is_erased_then_remove_their_docume
 from shared.case.loading import load_case
 from shared.case.takeover import has_taken_over_grant
 from shared.case.withdrawal import answer_withdrawal_requests, get_events_that_trigger_withdrawal_check
-from shared.contracts.commission import ApplicationDetermined, ContractSigned, GrantStopped
+from shared.contracts.commission import (
+    ApplicationDetermined,
+    ContractSigned,
+    GrantStopped,
+    PaymentMade,
+    PaymentSentBack,
+)
 from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.demands import DemandApplied, DemandWithdrawn, RepaymentDemanded
 from shared.contracts.intake import ApplicantErased, FigureSet
-from shared.contracts.money import GrantResumed, StandingChanged
+from shared.contracts.money import GrantResumed, PaymentReturnCancelled, PaymentWithheld, StandingChanged
+from shared.contracts.obligations import ObligationsInherited
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetailsChanged
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.people import ListPaid, ListRecalculated, PeopleGranted, PeopleHeld, PeopleRecalculated
@@ -105,6 +115,13 @@ REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     **dict.fromkeys(
         (e.name() for e in (GrantStopped, GrantResumed, StandingChanged, ContractSigned, ContractBalanceChanged)),
         when_case_changes_then_update_its_chain,
+    ),
+    **dict.fromkeys(
+        (
+            e.name()
+            for e in (PaymentMade, PaymentWithheld, PaymentSentBack, PaymentReturnCancelled, ObligationsInherited)
+        ),
+        when_payment_changes_then_update_later_obligations,
     ),
     ApplicationDetermined.name(): _combine(when_recipient_list_is_approved_then_grant_first_batch),
     ApplicantDetailsGiven.name(): _combine(

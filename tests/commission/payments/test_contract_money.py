@@ -161,7 +161,11 @@ class TestEntries:
         await signed.report("paid")
         assert await signed.get_money("paid", "task") == (SUM, None)
         assert (await signed.office.get_event_names(signed.application)).count("PaymentConfirmed") == 1
-        assert await signed.list_commands() == {"record-contract-return", "reverse-contract-entry"}
+        assert await signed.list_commands() == {
+            "record-contract-return",
+            "record-voluntary-contract-return",
+            "reverse-contract-entry",
+        }
 
     async def test_reversed_payment_is_a_task(self, signed: Grant) -> None:
         await signed.record("payments", order=1)
