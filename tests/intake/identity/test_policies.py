@@ -59,8 +59,10 @@ async def test_demo_lists_the_office_of_a_template_once_a_policy_is_set_for_it(c
         work = await counter.node.begin_unit_of_work()
         return {policy.provider for policy in await queries.list_provider_policies(work, "en", is_demo)}
 
-    assert await list_providers(is_demo=False) - await list_providers(is_demo=True) == {"sample-district"}
-    assert (await switch(counter, True, provider="sample-district")).status_code == 200
+    hidden = await list_providers(is_demo=False) - await list_providers(is_demo=True)
+    assert hidden == {"sample-district", "ulgi-region"}
+    for provider in hidden:
+        assert (await switch(counter, True, provider=provider)).status_code == 200
     assert await list_providers(is_demo=True) == await list_providers(is_demo=False)
 
 
