@@ -1,4 +1,4 @@
-"""Reports and demands, with dates and sums worked out by hand. Every history begins on Monday 2 November 2026."""
+"""Reports and demands, with dates and sums worked out from the rules. Every history begins on Monday 2 November 2026."""
 
 from dataclasses import dataclass, replace
 from decimal import Decimal
@@ -10,6 +10,7 @@ import pytest
 from openpyxl import load_workbook
 
 from shared.case.obligations.grant import get_earlier_obligations
+from shared.contracts.payment_orders import build_contract_order_path
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.kernel.store.documents import delete_document
 from tests.simulation.acts import build_edition
@@ -304,21 +305,23 @@ async def test_lost_standard_terms_are_found_while_they_are_in_use(office: Offic
     await verify_installation(world)
 
 
-async def test_accountant_does_not_get_an_order_that_the_treasury_has_fetched(
-    office: Office, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize(("first_reader", "accountant_pays"), [("official", True), ("auditor", False)])
+async def test_order_is_paid_by_the_accountant_or_the_treasury(
+    office: Office, monkeypatch: pytest.MonkeyPatch, first_reader: str, accountant_pays: bool
 ) -> None:
     monkeypatch.setattr(Bank, "pay_new_orders", AsyncMock())
     grant = await Grant.start(office, PAID_INNOVATION[:-2])
     await grant.do("sign-contract", "commission A")
 
-    async def count_rows() -> int:
+    async def count_rows(reader: str) -> int:
         path = f"{COMMISSION}/calls/{build_edition('innovation').edition.code}/autumn/orders-to-pay"
-        response = await office.send(office.tokens["official"], "GET", path)
+        response = await office.send(office.tokens[reader], "GET", path)
         return len(list(load_workbook(BytesIO(response.content)).active.values)) - 1
 
-    assert await count_rows() == 1
-    await grant.player.bank.read_feed()
-    assert await count_rows() == 0
+    assert await count_rows(first_reader) == 1
+    order = await office.find("treasury", build_contract_order_path(grant.player.world.cases["A"].id))
+    assert [line.get("sent_back", False) for line in order["items"]] == [accountant_pays]
+    assert await count_rows("official") == accountant_pays
 
 
 async def test_file_of_a_report_is_guarded_like_that_of_a_message(office: Office) -> None:

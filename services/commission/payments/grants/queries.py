@@ -14,19 +14,13 @@ from services.commission.contract.values import ContractOrder
 from services.commission.payments.contract.money import ContractMoney, load_money_of_listed_contracts
 from services.commission.payments.grants.projections import PAGE_SQL, TOTALS_SQL
 from services.commission.payments.grants.schemas import CallGrant, GrantStage, GrantStageTotal
+from services.commission.payments.order.takers import fetch_last_downloads, fetch_last_readings, was_order_taken
 from shared.case.case import Case
 from shared.case.excerpts import load_case_excerpts
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_participant_title
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
-
-LAST_READINGS_SQL = """select (person ->> 'application')::uuid, max((data::jsonb ->> 'happened_at')::timestamptz)
-  from events, jsonb_array_elements(data::jsonb -> 'people') person
-  where type = 'PaymentOrderRead' and (person ->> 'application')::uuid = any($1::uuid[]) group by 1"""
-"""Selects when a treasury's program last fetched an order of each of these applications."""
-LAST_DOWNLOADS_SQL = """select subject::uuid, max(at) from openings
-  where subject = any($1::text[]) and route like '%/orders-to-pay' group by subject"""
 
 
 class OrderToPay(NamedTuple):
@@ -88,25 +82,26 @@ async def list_orders_to_pay(work: UnitOfWork, call: LatestCallDefinition) -> li
     """Return the orders without an outcome, as they are now.
 
     A contract with an unconfirmed entry is left out, because that may be its payment or a new account. So is an order
-    that a treasury has fetched, because it pays that order itself.
+    that a treasury fetched first, because it pays that order itself.
     """
     rows = await work.store.pool.fetch(PAGE_SQL, *call.key, ["to-pay"], "", None)
     unconfirmed = await _find_cases_with_unconfirmed_entry(work, call)
     applications = [one for row in rows if (one := UUID(row["subject"])) not in unconfirmed]
-    fetched_at = {row[0]: row[1] for row in await work.store.pool.fetch(LAST_READINGS_SQL, applications)}
-    downloads = {row[0]: row[1] for row in await work.store.pool.fetch(LAST_DOWNLOADS_SQL, [*map(str, applications)])}
+    contracts = await load_money_of_listed_contracts(work, applications)
+    downloads = await fetch_last_downloads(work, applications)
+    readings = await fetch_last_readings(work, applications)
     return [
         _add_last_download(money, state.order, downloads.get(money.case.application))
-        for money in await load_money_of_listed_contracts(work, applications)
+        for money in contracts
         for state in money.balance.orders.values()
         if state.outcome is None and not money.is_withheld(state)
-        if (fetched := fetched_at.get(money.case.application)) is None or fetched < state.order.at
+        if was_order_taken(state.order, downloads.get(money.case.application))
+        or not was_order_taken(state.order, readings.get(money.case.application))
     ]
 
 
 def _add_last_download(money: ContractMoney, order: ContractOrder, at: datetime | None) -> OrderToPay:
-    is_of_earlier_order = at is not None and order.number > 1 and at < order.at
-    return OrderToPay(money, order, None if is_of_earlier_order else at)
+    return OrderToPay(money, order, at if was_order_taken(order, at) else None)
 
 
 async def _find_cases_with_unconfirmed_entry(work: UnitOfWork, call: LatestCallDefinition) -> set[UUID | None]:

@@ -12,6 +12,7 @@ from services.commission.contract.domain import GrantContract, contract_stream_i
 from services.commission.contract.values import MoneyEntry
 from services.commission.payments.contract.money import find_contract_money, save_contract_money
 from services.commission.payments.order.lines import BenefitPaymentReference, PaymentOrder, PaymentOrderLine
+from services.commission.payments.order.takers import fetch_last_downloads, was_order_taken
 from services.commission.payments.outcome.commands import LineOutcome
 from services.commission.payments.outcome.domain import PaymentOutcomes
 from shared.case.case import Case
@@ -54,6 +55,8 @@ async def load_payment_order_for_contract(
         payee = payee._replace(address=get_applicant_address(case) or "")
     source = ContractOrderLineSource(PaymentOrderLine(1, case, application, payee, f"{state.order.sum:.2f}"))
     is_closed = state.outcome == "returned" or isinstance(state.statement, MoneyEntry) or money.is_withheld(state)
+    if state.outcome is None:
+        is_closed |= was_order_taken(state.order, (await fetch_last_downloads(work, [application])).get(application))
     closed_lines = frozenset({1} if is_closed else ())
     return PaymentOrder(state.path, case.registered.provider, state.order.at, [1], source, closed_lines)
 
