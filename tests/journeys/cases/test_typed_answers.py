@@ -8,6 +8,7 @@ from jsonschema import Draft202012Validator
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.online_filing import fill_draft_application
 from shared.case.answers import collect_case_answers
+from tests.benchmarks.pages import open_page
 from tests.documents.pdf_text import extract_pdf_text as words_on
 from tests.journeys.available_commands import FormFiller, fetch_available_commands
 from tests.journeys.downloads import download
@@ -232,6 +233,32 @@ async def test_draft_suggests_the_applicants_answers_of_an_estimate(installation
         "1.born": "1990-01-01",
         "2.born": "2022-03-03",
     }
+
+
+async def test_draft_takes_the_household_on_one_page(installation: Installation) -> None:
+    case = await prepare_family(installation)
+    edition = case.stage.published.edition
+    cabinet = await case.get_applicant_client()
+    child = case.applicant.list_household(case.procedure)[-1]
+    estimated = {"household.1.born": "1990-01-01", "household.2.born": "2022-03-03"}
+    draft = await cabinet.command("/api/intake/v1/drafts", {"procedure": edition.code, "estimated": estimated})
+    path = f"/drafts/{draft['id']}"
+    page = await open_page(installation, cabinet, f"{path}/give-project")
+    await page.submit(
+        {"project.title": "Help", **{f"household.0.{part}": text for part, text in child.items()}}, "Save"
+    )
+    await page.goto(f"{path}/give-own-data")
+    assert not page.select("[name*=household]")
+    own = {
+        "phone": "87015550123",
+        "email": "a@example.org",
+        "address": "Abai 1",
+        "payment.iban": "KZ86125KZT5004100100",
+    }
+    await page.submit(own | {"unit": next(iter(edition.act.units))})
+    details, answers, *_ = (await cabinet.get(f"/api/intake/v1{path}"))["parts"]
+    assert (details["state"], answers["state"]) == ("done", "done")
+    assert child["name"] in answers["says"][-1]["title"]
 
 
 async def test_estimate_needs_no_login_and_leaves_no_trace(installation: Installation) -> None:

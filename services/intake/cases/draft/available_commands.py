@@ -61,18 +61,7 @@ def list_available_commands(
     """
     path_params, content, edition = {"draft": draft.id}, draft.content, draft.edition
     yield _build_applicant_details_command(draft, caller, language)
-    project = prefill_schema_defaults(
-        build_application_form_schema(edition, language, draft.household_names),
-        content.project or content.suggested.get("project"),
-    )
-    yield CandidateCommand(
-        "give-project",
-        handlers.set_form_answers,
-        path_params,
-        {"digest": content.compute_content_digest("project")},
-        schema={"project": project},
-        body_rules={"properties": {"project": build_form_answers_rules(project)}},
-    )
+    yield _build_form_answers_command(draft, language)
     yield _build_attach_documents_command(draft, language)
     if POWER_OF_ATTORNEY_DOCUMENT_CODE in [document.code for document in edition.procedure.documents]:
         yield _build_set_representative_command(draft)
@@ -93,6 +82,26 @@ def list_available_commands(
             explain_any_refusal=True,
         )
     yield CandidateCommand("discard-draft", handlers.discard_draft, path_params)
+
+
+def _build_form_answers_command(draft: LoadedDraftApplication, language: Language) -> CandidateCommand:
+    """If the form has a row for each member of the household, the members are named in those rows."""
+    content = draft.content
+    project = prefill_schema_defaults(
+        build_application_form_schema(draft.edition, language), content.project or content.suggested.get("project")
+    )
+    has_members = bool(draft.edition.procedure.form.household_rows)
+    suggested = [] if content.project else content.suggested.get("applicant", {}).get("household", [])
+    return CandidateCommand(
+        "give-project",
+        handlers.set_form_answers,
+        {"draft": draft.id},
+        {"digest": content.compute_content_digest("project")},
+        schema={"project": project, **({"household": HOUSEHOLD_SCHEMA} if has_members else {})},
+        omitted_fields=() if has_members else ("household",),
+        present_values={"household": content.household or suggested} if has_members else {},
+        body_rules={"properties": {"project": build_form_answers_rules(project)}},
+    )
 
 
 def _build_set_representative_command(draft: LoadedDraftApplication) -> CandidateCommand:
@@ -118,7 +127,9 @@ def _build_applicant_details_command(
     email = None if caller.portal else account.get_visible_email(account.counter_scope)
     defaults = {"name": account.name and account.name.text, "email": email and email.text, "language": language}
     entered = draft.content.applicant or defaults | draft.content.suggested.get("applicant", {})
-    units, household = get_settlement_names(edition, language), needs_household_data(edition.procedure)
+    units = get_settlement_names(edition, language)
+    is_household_in_answers = bool(edition.procedure.form.household_rows)
+    household = needs_household_data(edition.procedure) and not is_household_in_answers
     schema = {"unit": text_field()} if units else {}
     schema["address"] = amend_field(ADDRESS_FORM_SCHEMA, is_optional=not does_procedure_include_home_visit(edition))
     if household:
@@ -132,7 +143,7 @@ def _build_applicant_details_command(
         {
             "digest": draft.content.compute_content_digest("applicant"),
             **({} if units else {"unit": None}),
-            **({} if household else {"household": []}),
+            **({} if household else {"household": draft.content.household if is_household_in_answers else []}),
             **({} if pays else {"payment": None}),
         },
         choices={"kind": get_choice_titles(edition.procedure.applicants, language), "unit": units},

@@ -89,6 +89,7 @@ class SetDraftFormAnswers(Command):
 
     digest: ExpectedDraftDigest = None
     project: FormAnswers = Field(description="Answers to the procedure's form", examples=[{"title": "Наубайхана"}])
+    household: HouseholdInput | None = Field(None, description="Replaces the members in the applicant's details")
 
 
 @published_as("GiveDocuments")

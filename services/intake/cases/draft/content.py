@@ -52,6 +52,7 @@ class DraftContent(BaseModel):
     `documents` maps document codes to the digests of their files, in the same format as in the text that the applicant
     signs. `refused` is the reason why a submitted draft was returned. `suggested` holds values from an earlier
     application, by section. They only prefill the forms, so none is filed until the applicant has saved its section.
+    `early_household` holds the members that came with the answers, until the applicant's details are saved.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -61,6 +62,7 @@ class DraftContent(BaseModel):
     documents: dict[str, OneOrSeveralDigests] = {}
     representative: dict[str, Any] | None = None
     suggested: dict[str, dict[str, Any]] = {}
+    early_household: list[dict[str, str]] = []
     handed_in: PendingSubmission | None = None
     refused: dict[Language, RenderedProblem] | None = None
 
@@ -70,11 +72,11 @@ class DraftContent(BaseModel):
 
     @property
     def household(self) -> list[dict[str, str]]:
-        return list((self.applicant or {}).get("household") or ())
+        return list(self.applicant.get("household") or ()) if self.applicant else self.early_household
 
     def compute_content_digest(self, part: str | None = None) -> str:
         """Return the digest of one section, or of all the content that will be filed."""
-        data = self.model_dump(mode="json", exclude={"suggested", "handed_in", "refused"})
+        data = self.model_dump(mode="json", exclude={"suggested", "early_household", "handed_in", "refused"})
         return digest_of(canonical({"said": data[part] if part else data}))
 
     def without_obsolete_documents(self, procedure: Procedure) -> "DraftContent":

@@ -52,7 +52,7 @@ from shared.procedure.format import ApplicationFormDefinition, Document
 from shared.refusal import NotFound, Refused, raise_combined_request_errors
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
-from shared.web.household import check_household
+from shared.web.household import HouseholdInput, check_household
 from shared.web.portal_limits import require_portal_may_use_procedure
 
 router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/drafts", tags=["drafts"])
@@ -232,7 +232,9 @@ async def set_applicant_details(
     absent = {name for name in ("payment", "address") if getattr(command, name) is None}
     omitted = {"digest", *absent}  # keeps the digests of drafts that were saved before these fields existed
     reopened = _reopen_answers_about_household(current, [member.number for member in command.household])
-    return await save_draft(work, current, applicant=command.model_dump(mode="json", exclude=omitted), **reopened)
+    return await save_draft(
+        work, current, applicant=command.model_dump(mode="json", exclude=omitted), early_household=[], **reopened
+    )
 
 
 def _reopen_answers_about_household(draft: LoadedDraftApplication, numbers: list[str]) -> dict[str, Any]:
@@ -253,10 +255,20 @@ def _reopen_answers_about_household(draft: LoadedDraftApplication, numbers: list
 async def set_form_answers(work: UnitOfWork, acting: ActorContext, draft: UUID, command: SetDraftFormAnswers) -> str:
     """Save the answers to the procedure's form. Raise InvalidApplicationFormAnswers if they do not fit the form."""
     current = await load_editable_draft(work, acting, draft, "project", command.digest)
-    answers = replace(current.answers, written=command.project)
+    if command.household is not None:
+        current = _replace_household(current, command.household)
+    answers = replace(current.answers, written=command.project, relatives=len(current.content.household))
     raise_combined_request_errors(check_applicant_answers(answers))
     await require_requested_sum_within_ceiling(work, current.edition, command.project, work.now)
     return await save_draft(work, current, project=answers.plain | answers.typed.answers)
+
+
+def _replace_household(draft: LoadedDraftApplication, members: HouseholdInput) -> LoadedDraftApplication:
+    raise_combined_request_errors(check_household(members, draft.account.number.text or "", draft.edition.procedure))
+    household = [member.model_dump(mode="json") for member in members]
+    applicant = draft.content.applicant
+    changes = {"applicant": applicant | {"household": household}} if applicant else {"early_household": household}
+    return draft._replace(content=draft.content.model_copy(update=changes))
 
 
 @router.command("/{draft}/package", "Attach or remove documents", roles=[Role.APPLICANT], name="give_documents")

@@ -153,7 +153,8 @@ def _format_applicant_answers(
         name: get_choice_titles([answers[name]], language)[answers[name]] for name in ("kind", "language")
     }
     display_values["unit"] = get_settlement_names(edition, language).get(answers["unit"])
-    display_values["household"] = ", ".join(item["name"] for item in answers["household"])
+    members = () if edition.procedure.form.household_rows else answers["household"]
+    display_values["household"] = ", ".join(item["name"] for item in members)
     payment = answers.get("payment")
     display_values["payment"] = payment and (payment["iban"] or get_choice_titles(["cash"], language)["cash"])
     return [
