@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Iterable
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from uuid import UUID, uuid5
 
 from shared.case.case import Case
@@ -11,12 +11,19 @@ from shared.contracts.intake import MaterialsSent
 from shared.contracts.watermark import WATERMARK_INTERVAL_SECONDS
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.documents import FileNotUploaded
+from shared.refusal import Refused
 
 MAX_WAIT_SECONDS = WATERMARK_INTERVAL_SECONDS + 3
 POLL_INTERVAL_SECONDS = 0.05
-MAX_WATERMARK_AGE = timedelta(seconds=3 * WATERMARK_INTERVAL_SECONDS)
 SELECT_UPLOADS_SQL = """select (select count(distinct subject) from events where subject = any($1::text[])) as known,
   (select at from watermarks where source = 'intake') as watermark"""
+
+
+class FileNotConfirmed(Refused):
+    """Intake's events are late, so it is not known yet whether a file of the command was uploaded. Retry."""
+
+    status = 503
+    default_retry_after = 10
 
 
 def build_upload_subject(person: UUID, digest: str) -> str:
@@ -26,16 +33,18 @@ def build_upload_subject(person: UUID, digest: str) -> str:
 async def require_uploaded_files(work: UnitOfWork, case: Case, digests: Iterable[str], field: str) -> None:
     """Raise FileNotUploaded once intake's watermark proves that one of the files was not uploaded before the command.
 
-    While intake's events do not arrive, nothing can be proved. The digests are then accepted, so that work goes on.
+    While intake's events do not arrive, nothing can be proved, and FileNotConfirmed is raised.
     """
     subjects = [build_upload_subject(case.person, digest) for digest in set(digests) - _collect_filed_digests(case)]
     began = datetime.now(UTC)
-    while subjects and (datetime.now(UTC) - began).total_seconds() < MAX_WAIT_SECONDS:
+    while subjects:
         [row] = await work.store.pool.fetch(SELECT_UPLOADS_SQL, subjects)
-        if row["known"] == len(subjects) or row["watermark"] is None or row["watermark"] < began - MAX_WATERMARK_AGE:
+        if row["known"] == len(subjects):
             return
-        if row["watermark"] >= began:
+        if row["watermark"] and row["watermark"] >= began:
             raise FileNotUploaded().attach_to_field(field)
+        if (datetime.now(UTC) - began).total_seconds() >= MAX_WAIT_SECONDS:
+            raise FileNotConfirmed
         await asyncio.sleep(POLL_INTERVAL_SECONDS)
 
 

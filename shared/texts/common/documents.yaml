@@ -2,6 +2,9 @@ problems:
   file-not-uploaded:
     title: {kk: "Мұндай файл жүктелмеген", ru: "Такой файл не загружен", en: "No such file has been uploaded"}
     fix: {kk: "Файлды қайта тіркеңіз.", ru: "Приложите файл ещё раз.", en: "Attach the file again."}
+  file-not-confirmed:
+    title: {kk: "Файлдың жүктелгені әлі расталмады", ru: "Загрузка файла ещё не подтверждена", en: "The file's upload is not confirmed yet"}
+    fix: {kk: "Бір минуттан кейін қайта жіберіңіз.", ru: "Отправьте ещё раз через минуту.", en: "Send it again in a minute."}
   not-complete-yet:
     title:
       kk: Құжат әлі толық емес

@@ -669,7 +669,7 @@ class TestFilesDuringAnExamination:
         assert signed["conclusion"] == POSITIVE_FINDINGS | build_max_points(case)
 
     async def test_file_that_was_never_uploaded_is_refused(
-        self, installation: Installation, examined: StepwiseDriver
+        self, installation: Installation, examined: StepwiseDriver, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         expert, report = await examined.stage.get_client(LEAD), {"report": ["f" * 64]}
         opinion = POSITIVE_FINDINGS | build_max_points(examined) | report
@@ -679,6 +679,8 @@ class TestFilesDuringAnExamination:
             refuse(expertise_path(examined, "draft"), {"of": "opinion", **report}, method="PUT"),
             refuse(f"{INTAKE}/applications/{examined.application}/messages", {"text": "See it.", "scans": ["f" * 64]}),
         )
+        monkeypatch.setattr("shared.case.uploads.MAX_WAIT_SECONDS", 0)
+        await refuse(expertise_path(examined, "opinions"), opinion, code="file-not-confirmed", status=503)
 
     async def test_experts_read_only_the_files_of_their_own_thread(self, installation: Installation) -> None:
         case = await play_until_experts_assigned(installation)
