@@ -3864,6 +3864,14 @@ class ProcedureValuesResponse(TypedDict):
 
 
 @final
+class AnsweredText(TypedDict):
+    topic: str
+    heading: str
+    text: str
+    answer: str | None
+
+
+@final
 class ImportedRow(TypedDict):
     sheet: str
     row: int
@@ -3873,6 +3881,7 @@ class ImportedRow(TypedDict):
     number: str | None
     stated: dict[str, str] | None
     titles: list[str]
+    answers: list[AnsweredText]
     is_reversible: bool
 
 
@@ -4441,7 +4450,7 @@ class WorkQueueTaskResponse(TypedDict):
     title: str
     step: str
     step_title: str
-    kind: Literal["register", "assign", "check", "send", "bring", "examine", "pass-on", "inquire", "report", "compute-income", "convene", "sit", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "determine", "pay", "prepare-result", "sign-result", "register-result", "issue", "sign-contract", "notify", "pass_on_complaint", "answer_complaint", "resume_benefit", "carry_out", "review_obligation", "decide_breach", "decide_revocation", "review_early_decision"]
+    kind: Literal["register", "assign", "check", "send", "bring", "examine", "pass-on", "inquire", "report", "compute-income", "convene", "sit", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "determine", "pay", "prepare-result", "sign-result", "register-result", "issue", "sign-contract", "notify", "pass_on_complaint", "answer_complaint", "resume_benefit", "carry_out", "review_obligation", "decide_breach", "decide_revocation", "review_early_decision", "enter_household", "correct_income"]
     part: str | None
     role: Literal["applicant", "representative", "chancellery", "head", "executor", "institute-head", "institute-expert", "secretary", "member", "chair", "financial-agency", "site-commission", "district-department", "registry-officer", "evaluator", "evaluated-body", "reporter", "operator", "auditor", "system", "agency", "payer"]
     role_name: str
@@ -5209,7 +5218,7 @@ class AskedText(TypedDict):
 
 @final
 class TableQuestion(TypedDict):
-    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending", "conflict", "changed", "ended-elsewhere"]
+    topic: Literal["titles", "subtitle", "column", "comment", "cut", "set-aside", "payment", "rest", "spending", "conflict", "changed", "ended-elsewhere"]
     sheet: str
     column: str
     heading: str
@@ -5231,7 +5240,7 @@ class TableQuestion(TypedDict):
 
 @final
 class UnreadText(TypedDict):
-    topic: Literal["titles", "subtitle", "column", "comment", "set-aside", "payment", "rest", "spending", "conflict", "changed", "ended-elsewhere"]
+    topic: Literal["titles", "subtitle", "column", "comment", "cut", "set-aside", "payment", "rest", "spending", "conflict", "changed", "ended-elsewhere"]
     heading: str
     text: str
 
@@ -5301,6 +5310,7 @@ class TablePreview(TypedDict):
     sheets: list[MatchedSheet]
     values: list[MatchedValue]
     choices: dict[str, dict[str, str]]
+    steps: dict[str, list[str]]
 
 
 @final

@@ -619,6 +619,9 @@ import-other-texts: {kk: "Ортақ жауап мыналарға да қаты
 import-topic-ended-elsewhere: {kk: "Осы адамның басқа жолында төлемдер аяқталған. Ал мұнда ше?", ru: "В другой строке этого человека выплаты прекращены. А в этой?", en: "Payments have ended in another row of this person. And in this one?"}
 import-topic-changed: {kk: "Осы адамның жолы жауабыңыздан кейін өзгерді", ru: "Строка этого человека изменилась после вашего ответа", en: "This person's row has changed since your answer"}
 import-topic-rest: {kk: "Бір бөлігі ғана төленген. Қалғаны ше?", ru: "Выплачена только часть. Что с остатком?", en: "Only a part was paid. What about the rest?"}
+import-topic-cut: {kk: "Жол алдыңғысынан қысқа. Файл үзіліп қалмаған ба?", ru: "Строка короче предыдущей. Не оборван ли файл?", en: "The row is shorter than the one above. Was the file cut off?"}
+import-topic-row: {kk: "Бүкіл жол", ru: "Вся строка", en: "The whole row"}
+import-not-answered: {kk: "Жауап берілмеген", ru: "Без ответа", en: "Not answered"}
 import-topic-spending: {kk: "Алушысыз сомалар: бұл басқа жолдарда жоқ шығыстар ма?", ru: "Суммы без получателей: это расходы, которых нет в других строках?", en: "Sums without people: is this spending that no other row holds?"}
 import-answer-no-bearing: {kk: "Төлемге әсер етпейді", ru: "На выплаты не влияет", en: "No bearing on payments"}
 import-answer-paid: {kk: "Төленген", ru: "Уже выплачено", en: "Already paid"}

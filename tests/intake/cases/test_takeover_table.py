@@ -167,9 +167,9 @@ def test_end_of_payments_is_noticed(read, tmp_path: Path, table: str, has_ended:
     assert any(note.is_alarming for note in ReadRow.model_validate_json(row).notes) == has_ended
 
 
-def list_open_texts(folder: Path) -> list[str]:
+def list_open_texts(folder: Path, rows: slice = slice(1)) -> list[str]:
     found = ReadTable.model_validate_json((folder / "rows").read_bytes())
-    notes = [note for note in ReadRow.model_validate_json(found.rows[0]).notes if not note.answer]
+    notes = [note for row in found.rows[rows] for note in ReadRow.model_validate_json(row).notes if not note.answer]
     assert not any(note.is_alarming for note in notes)
     return [text for note in notes for text in (note.text, *found.questions[note.question].lines) if text]
 
@@ -429,3 +429,29 @@ def test_end_in_one_row_is_asked_about_in_the_persons_other_rows(read, tmp_path:
     read(table, answers={noted.id: "ended"})
     (other, _), ids = load_rows(tmp_path)
     assert (ids["ended-elsewhere"], None) in [(note.question, note.answer) for note in other.notes]
+
+
+def test_third_word_of_a_name_is_asked_about_unless_it_is_a_patronymic(read, tmp_path: Path) -> None:
+    names = ["Ким Ян Интернат", "Ким Ян Ильич", "Аман Ая Серікқызы", "Ким Я. И."]
+    read("\n".join([HEADINGS, *(ROW.replace("Ким Ян", name) for name in names)]))
+    assert list_open_texts(tmp_path, slice(None)) == names[:1]
+
+
+def test_row_without_its_last_cell_is_asked_about(read, tmp_path: Path) -> None:
+    read(f"{HEADINGS};Прочее\n{ROW};\n{ROW}")
+    assert list_open_texts(tmp_path, slice(None)) == [ROW.replace(";", " ")]
+
+
+def test_column_that_is_not_read_can_be_reopened(read, tmp_path: Path) -> None:
+    table, sheets = f"{HEADINGS};Прочее\n{ROW};в интернате", {"": {"columns": {"G": ""}}}
+    read(table, sheets=sheets)
+    assert list_open_texts(tmp_path) == []
+    read(table, sheets=sheets, reopened=[load_rows(tmp_path)[1]["column"]])
+    assert list_open_texts(tmp_path) == ["в интернате"]
+
+
+def test_namesakes_are_answered_separately(read, tmp_path: Path) -> None:
+    table = "ИИН;ФИО;Вид помощи;Решение;Сумма" + f"\n{IIN};Ким Ян;hardship;20.03.2026;9000" * 2
+    read(table)
+    first = compute_id(load_rows(tmp_path)[1]["payment"], "Ким Ян")
+    assert [row["kind"] for row in read(table, answers={first: "unpaid"})] == ["benefit", "help"]

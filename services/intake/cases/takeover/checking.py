@@ -15,9 +15,9 @@ from services.intake.cases.takeover.claims import Claim, find_claim
 from services.intake.cases.takeover.domain import RowKey, Spending, split_into_batches
 from services.intake.cases.takeover.drafts import CaseDraft, ImportOrigin, check_row_against_procedure
 from services.intake.cases.takeover.editions import ProviderEditions
-from services.intake.cases.takeover.keys import KeyedRow
+from services.intake.cases.takeover.keys import SPENT_SUFFIX, KeyedRow
 from services.intake.cases.takeover.projections import query_applications_by_member
-from services.intake.cases.takeover.rows import CaseRow, GrantRow, RunningCaseRow, SignedContractRow, SpendingRow
+from services.intake.cases.takeover.rows import CaseRow, RunningCaseRow, SignedContractRow, SpendingRow
 from services.intake.identity.account.domain import Account
 from shared.case.annulment import is_annulled
 from shared.case.loading import load_case
@@ -102,15 +102,28 @@ class RowChecker:
 
     async def _prefetch(self, batch: Sequence[KeyedRow]) -> None:
         accounts = [Account.create_id(keyed.holders[0]) for keyed in batch if keyed.holders]
-        keys = [key for keyed in batch for key in keyed.keys]
-        keys += (keyed.key_as_spending for keyed in batch if self._may_repeat_spending(keyed))
+        keys = [key for keyed in batch for key in (*keyed.keys, *keyed.keys_as_spending)]
         await self.work.prefetch_events((), [*accounts, *map(RowKey.create_id, keys)])
         known = [await self.work.find_aggregate(Account, stream) for stream in accounts]
         await self.work.prefetch_events(str(one) for account in known if account for one in account.applications)
 
-    def _may_repeat_spending(self, keyed: KeyedRow) -> bool:
-        """A confirmed import does not ask, because its own spending may stand for a second row with the same key."""
-        return self.origin.id == UNASSIGNED_ID and isinstance(keyed.row, GrantRow)
+    async def _is_money_imported_otherwise(self, keyed: KeyedRow) -> bool:
+        """Return whether another import has what a person's row has paid, as a spending or as a case.
+
+        The import's own records do not count, because a spending may stand for a second row with the same key.
+        """
+        keys = keyed.keys_as_spending
+        if isinstance(keyed.row, SpendingRow) and (keys := keyed.family_keys):
+            taken = await self._find_live_key(keys[0].removesuffix(SPENT_SUFFIX), "benefit")
+            takeover = taken and (await load_case(self.work, taken.record)).registered.takeover
+            if takeover and takeover.source != self.origin.id:
+                return True
+        for key in keys:
+            if taken := await self._find_live_key(key, "spending"):
+                spending = await self.work.load_aggregate(Spending, Spending.create_id(taken.record))
+                if spending.spent.source != self.origin.id:
+                    return True
+        return False
 
     async def _check_row(self, keyed: KeyedRow) -> CheckedRow:
         row, checked = keyed.row, CheckedRow(keyed)
@@ -124,8 +137,7 @@ class RowChecker:
             checked.problems += check_row_against_procedure(row, published, today)
             await self._draft_case(checked, row, published, today)
         await self._check_keys(checked)
-        may_repeat = self._may_repeat_spending(keyed) and not checked.is_repeated
-        if may_repeat and await self._find_live_key(keyed.key_as_spending, "spending"):
+        if not checked.is_repeated and await self._is_money_imported_otherwise(keyed):
             checked.problems.append(refusals.RowImportedAsSpending())
         if keyed.day_key and checked.is_new:
             await self._place_among_equal_spendings(checked)

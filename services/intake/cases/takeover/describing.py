@@ -6,6 +6,7 @@ from uuid import UUID
 from services.intake.cases.takeover.batches import read_stored_rows
 from services.intake.cases.takeover.domain import Import, ImportBatch, ProposedReversal, RowResult, Spending
 from services.intake.cases.takeover.editions import ProviderEditions
+from services.intake.cases.takeover.keys import KeyedRow
 from services.intake.cases.takeover.rows import RunningCaseRow, SignedContractRow, TakeoverRow
 from services.intake.cases.takeover.schemas import ImportedRow, WaitingReversal
 from shared.case.case import Case
@@ -27,20 +28,29 @@ USUAL_ACTS = (ApplicationWithdrawn, ApplicationDetermined, PaymentMade, GrantSto
 async def describe_rows(work: UnitOfWork, found: Import, batch: ImportBatch, language: Language) -> list[ImportedRow]:
     if not batch.results:
         editions = ProviderEditions(found.summary.provider)
-        return [await _describe_waiting_row(work, editions, one.row, language) for one in read_stored_rows(batch)]
+        return [await _describe_waiting_row(work, editions, one, language) for one in read_stored_rows(batch)]
     applications = (one.record for one in batch.results if one.record and one.kind != "spending")
     cases = await load_case_excerpts(work, applications, USUAL_ACTS)
     return [await _describe_result(work, found, result, cases) for result in batch.results]
 
 
 async def _describe_waiting_row(
-    work: UnitOfWork, editions: ProviderEditions, row: TakeoverRow, language: Language
+    work: UnitOfWork, editions: ProviderEditions, keyed: KeyedRow, language: Language
 ) -> ImportedRow:
+    row = keyed.row
     values = row.model_dump(mode="json", exclude={"row", "sheet", "kind", "household"}, exclude_defaults=True)
     stated = {name: str(value) for name, value in values.items() if value is not None}
     published = await editions.find_edition(work, row)
     titles = _list_titles(row, published.edition, language) if published else []
-    return ImportedRow(sheet=row.sheet, row=row.row, kind=row.kind, state="waiting", stated=stated, titles=titles)
+    return ImportedRow(
+        sheet=row.sheet,
+        row=row.row,
+        kind=row.kind,
+        state="waiting",
+        stated=stated,
+        titles=titles,
+        answers=list(keyed.answers),
+    )
 
 
 def _list_titles(row: TakeoverRow, edition: RegulationEdition, language: Language) -> list[str]:

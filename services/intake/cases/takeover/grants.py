@@ -115,8 +115,14 @@ def build_benefit_grant(row: BenefitRow | GivenHelpRow, most: Giving, today: dat
     )
 
 
-def _get_last_covered_month(most: Giving, months: list[date]) -> date:
-    return add_months(months[-1], PAYMENT_INTERVAL_MONTHS[most.every] - 1) if most.every else months[-1]
+def _require_month_covered(row: BenefitRow, most: Giving, months: list[date], month: date, field: str) -> None:
+    if not most.every:
+        return
+    interval = PAYMENT_INTERVAL_MONTHS[most.every]
+    latest = add_months(months[-1], interval - 1)
+    if month > latest:
+        payments = ((month.year - months[-1].year) * 12 + month.month - months[-1].month) // interval
+        raise refusals.RowPeriodTooLong(last=f"{latest:%m.%Y}", sum=f"{row.sum * payments:.2f}").attach_to_field(field)
 
 
 def _limit_months(row: BenefitRow, most: Giving, months: list[date]) -> list[date]:
@@ -125,8 +131,7 @@ def _limit_months(row: BenefitRow, most: Giving, months: list[date]) -> list[dat
     last = row.last_month.replace(day=1)
     if last < months[0]:
         raise refusals.RowDayTooEarly(earliest=months[0]).attach_to_field("/last_month")
-    if last > (latest := _get_last_covered_month(most, months)):
-        raise refusals.RowMonthTooLate(last=f"{latest:%m.%Y}").attach_to_field("/last_month")
+    _require_month_covered(row, most, months, last, "/last_month")
     return [month for month in months if month <= last]
 
 
@@ -136,8 +141,7 @@ def _select_paid_months(row: BenefitRow, most: Giving, months: list[date]) -> li
     through = row.paid_through.replace(day=1)
     if through < months[0]:
         raise refusals.RowDayTooEarly(earliest=months[0]).attach_to_field("/paid_through")
-    if most.every and through > (latest := _get_last_covered_month(most, months)):
-        raise refusals.RowMonthTooLate(last=f"{latest:%m.%Y}").attach_to_field("/paid_through")
+    _require_month_covered(row, most, months, through, "/paid_through")
     return [month for month in months if month <= through]
 
 

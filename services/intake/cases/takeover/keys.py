@@ -3,12 +3,13 @@
 A reaction has no access to the installation's secret, so the command computes them and stores them with the rows.
 """
 
-from pydantic import BaseModel
+from pydantic import BaseModel, Field
 
 from services.intake.cases.takeover.rows import (
     BenefitRow,
     CaseRow,
     GivenHelpRow,
+    GrantRow,
     RunningCaseRow,
     SignedContractRow,
     SpendingRow,
@@ -21,12 +22,27 @@ FIELDS_THAT_MAY_DIFFER = {"row", "sheet", "name", "phone", "address", "language"
 """A repeated row may spell these differently. The account is compared separately, in its normal form."""
 
 
+SPENT_SUFFIX = ":spent"
+LOOSE_KEY_LENGTH = 24
+
+
+class AnsweredText(BaseModel):
+    """A text of the table that was not read, with the head's answer. The topic `row` is about the row as a whole."""
+
+    topic: str = Field(examples=["column"])
+    heading: str
+    text: str
+    answer: str | None = Field(examples=["ended"])
+
+
 class KeyedRow(BaseModel):
     """- `keys`: what only one live row may have. The first names the row's fact, and the last its old number, if any.
     - `content`: tells a repeated row from one with other values.
     - `holders` and `marks`: the digests and pseudonyms of the applicant and then of the household.
     - `family_keys`: one for each of them with the row's benefit. A later row finds a family's grant by any of them.
-      A spending that stands for a person's row has that row's `key_as_spending` here.
+      A spending that stands for a person's row has that row's `keys_as_spending` here.
+    - `loose_keys`: each still finds a grant's row after its IIN, its benefit or its day was corrected.
+    - `answers`: what the head said about the row, if a second official will see it.
     - `day_key`: shared by the spendings of one day and sum. The first check turns it into a numbered key in `keys`.
     """
 
@@ -37,10 +53,13 @@ class KeyedRow(BaseModel):
     marks: tuple[str, ...] = ()
     family_keys: tuple[str, ...] = ()
     day_key: str = ""
+    loose_keys: tuple[str, ...] = ()
+    answers: tuple[AnsweredText, ...] = ()
 
     @property
-    def key_as_spending(self) -> str:
-        return f"{self.keys[0]}:spent"
+    def keys_as_spending(self) -> tuple[str, ...]:
+        """The keys of a spending that holds what this row has paid."""
+        return (self.keys[0] + SPENT_SUFFIX, *self.loose_keys) if isinstance(self.row, GrantRow) else ()
 
 
 def add_keys_to_row(secret: bytes, provider: str, row: TakeoverRow) -> KeyedRow:
@@ -60,7 +79,19 @@ def add_keys_to_row(secret: bytes, provider: str, row: TakeoverRow) -> KeyedRow:
         holders=tuple(compute_iin_or_bin_digest(secret, number) for number in numbers),
         marks=tuple(compute_person_pseudonym(secret, number) for number in numbers),
         family_keys=tuple(digest("family", benefit, number) for number in numbers) if benefit else (),
+        loose_keys=tuple(digest(*identity)[:LOOSE_KEY_LENGTH] for identity in _list_loose_identities(row, benefit)),
     )
+
+
+def _list_loose_identities(row: CaseRow, benefit: str | None) -> list[tuple[object, ...]]:
+    if isinstance(row, RunningCaseRow):
+        return []
+    amount = f"{row.sum:.2f}"
+    return [
+        ("any IIN", amount, row.name.casefold(), benefit, row.decided_on),
+        ("any benefit", amount, row.number, row.decided_on),
+        ("any day", amount, row.number, benefit, row.decided_on.year),
+    ]
 
 
 def _list_identities(row: CaseRow) -> list[tuple[object, ...]]:

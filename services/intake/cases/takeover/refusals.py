@@ -1,5 +1,7 @@
 """Errors of an import, and the problems and warnings of its rows. A row's `field` points into that row."""
 
+from typing import ClassVar
+
 from shared.refusal import Refused
 
 
@@ -101,7 +103,17 @@ class RowMonthTooLate(Refused):
 
     status = 422
     field = "/paid_through"
-    param_names = ("last",)
+    param_names: ClassVar[tuple[str, ...]] = ("last",)
+
+
+class RowPeriodTooLong(RowMonthTooLate, code="row-month-too-late"):
+    """The row has months after `last`, the last month that the benefit can have. They come to `sum`."""
+
+    param_names = ("last", "sum")
+
+    @classmethod
+    def text_key(cls) -> str:
+        return "row-period-too-long"
 
 
 class RowNeedsAmount(Refused):

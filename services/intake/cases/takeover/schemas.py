@@ -6,6 +6,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
+from services.intake.cases.takeover.keys import AnsweredText
 from services.intake.cases.takeover.results import CheckResult, RowFinding
 from services.intake.cases.takeover.rows import RowKind
 from shared.case.takeover import ImportResponse
@@ -62,6 +63,7 @@ class ImportedRow(BaseModel):
     number: str | None = Field(None, description="Of the case")
     stated: dict[str, str] | None = Field(None, description="The row's values by field, while it waits")
     titles: list[str] = Field([], description="Of its service and its benefit or next step, while it waits")
+    answers: list[AnsweredText] = Field([], description="Its unread texts, while it waits for a second official")
     is_reversible: bool = Field(False, description="False once it is paid, stopped or decided, or its reversal waits")
 
 

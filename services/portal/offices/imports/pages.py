@@ -74,13 +74,14 @@ async def _fetch_preview(
 async def _drop_outdated_answers(visit: PortalRequestContext, table: SentTable) -> SentTable:
     """An answer to a whole question must not cover a text that only the corrected file has."""
     matching = Matching.model_validate_json(table.matching)
-    if not (table.replaced and matching.answers):
+    if not (table.replaced and (matching.answers or matching.sheets)):
         return table
     before = await _fetch_preview(visit, table._replace(content=table.replaced))
     digests = {question["id"]: question["digest"] for question in before["questions"]}
     for question in (await _fetch_preview(visit, table))["questions"]:
         if question["digest"] != digests.get(question["id"]):
             matching.answers.pop(question["id"], None)
+            matching.reopened.append(question["id"])
     return table._replace(matching=matching.model_dump_json())
 
 

@@ -24,6 +24,7 @@ class Matching(BaseModel):
     sheets: dict[str, SheetMatching] = {}
     values: dict[str, dict[str, str]] = {}
     answers: dict[str, str] = {}
+    reopened: list[str] = []
     ignore_missing: bool = True
 
     def choose(self, part: str, group: str, key: str, code: str) -> None:

@@ -20,6 +20,9 @@ _ASIDE_PATTERNS = {
     }.items()
     for code in codes
 }
+_PATRONYMIC_PATTERN = re.compile(
+    r"(ич|[вч]на|[ұу]лы|о[гғ]л[ыиу]|[қк][ыи]з[ыи]|ich|vna|uly|[qk]yzy)\b|\b\w\.", re.IGNORECASE
+)
 
 
 def iter_columns_with_asides(row: TableRowReader) -> Iterator[str]:
@@ -31,5 +34,16 @@ def iter_columns_with_asides(row: TableRowReader) -> Iterator[str]:
 
 def _has_aside(code: str, written: str) -> bool:
     has_common_word = code == "name" and any(map(str.islower, written.split()))
-    is_unusual = has_common_word or _ASIDE_PATTERNS[code].search(written) or mentions_end(written)
+    is_unusual = (
+        has_common_word
+        or _has_word_in_place_of_patronymic(code, written)
+        or _ASIDE_PATTERNS[code].search(written)
+        or mentions_end(written)
+    )
     return bool(is_unusual) and not is_placeholder_for_no_value(written)
+
+
+def _has_word_in_place_of_patronymic(code: str, written: str) -> bool:
+    """A company's name has quotation marks."""
+    has_place = code == "patronymic" or (code == "name" and len(written.split()) == 3)
+    return has_place and not (_PATRONYMIC_PATTERN.search(written) or written.endswith(("»", '"')))

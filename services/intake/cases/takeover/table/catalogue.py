@@ -46,6 +46,14 @@ def list_titles_by_code(catalogue: Catalogue, name: ChoiceField, language: Langu
     return {code: " / ".join(own) for code, own in titles.items()}
 
 
+def list_steps_by_service(catalogue: Catalogue, language: Language) -> dict[str, list[str]]:
+    titles = list_titles_by_code(catalogue, "service", language)
+    steps: dict[str, list[str]] = {}
+    for choice in catalogue.choices["step"]:
+        steps.setdefault(titles[choice.service], []).append(choice.code)
+    return steps
+
+
 def build_blank_workbook(catalogue: Catalogue, language: Language) -> bytes:
     """Return a template with a sheet for each kind of row that the provider can have."""
     table, has_benefits = load_table_definition(), bool(catalogue.choices["benefit"])

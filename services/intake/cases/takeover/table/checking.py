@@ -12,6 +12,7 @@ from pydantic import TypeAdapter, ValidationError
 from services.intake.cases.takeover import handlers
 from services.intake.cases.takeover.checking import CheckedRow
 from services.intake.cases.takeover.commands import ImportedFile
+from services.intake.cases.takeover.keys import AnsweredText
 from services.intake.cases.takeover.refusals import RowDiffersFromImported, RowImportedAsSpending
 from services.intake.cases.takeover.results import CheckResult
 from services.intake.cases.takeover.rows import SpendingRow, TakeoverRow
@@ -24,7 +25,9 @@ from services.intake.cases.takeover.table.matching import (
     TableFinding,
     TableMatching,
 )
+from services.intake.cases.takeover.table.notes import quote_cell
 from services.intake.cases.takeover.table.schemas import RowState
+from shared.case.policies import Policy, load_policies
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused
 from shared.tables.check import TableValidationResult
@@ -67,7 +70,8 @@ class CheckedTable(NamedTuple):
 
 async def check_table(work: UnitOfWork, acting: ActorContext, provider: str, table: UploadedTable) -> CheckedTable:
     """The rows that the user has taken out are checked apart, only for their sums, so that they contradict no other."""
-    typer = _RowTyper(table.found, [RowOutcome("problem")] * len(table.found.rows))
+    needs_approval = (await load_policies(work)).is_on(Policy.FOUR_EYES, provider)
+    typer = _RowTyper(table.found, needs_approval, [RowOutcome("problem")] * len(table.found.rows))
     check = partial(handlers.check_import, work, acting, provider, table.file)
     taken_out = await check(typer.iter_rows_taken_out(), typer.note_row_taken_out)
     result = await check(typer.iter_rows_to_import(), typer.compare_with_table)
@@ -82,13 +86,14 @@ class _RowTyper:
     """Turns read rows into typed ones, and remembers what else the table says until each has been checked."""
 
     found: ReadTable
+    needs_approval: bool
     outcomes: list[RowOutcome]
     problems: list[TableFinding] = field(default_factory=list)
     warnings: list[TableFinding] = field(default_factory=list)
     unanswered: set[Refused] = field(default_factory=set)
     _unchecked: deque[tuple[int, ReadRow]] = field(default_factory=deque)
     _spendings: dict[int, SpendingRow] = field(default_factory=dict)
-    _spent_keys: dict[int, str] = field(default_factory=dict)
+    _spent_keys: dict[int, tuple[str, ...]] = field(default_factory=dict)
     _spent_earlier: set[int] = field(default_factory=set)
     _distinct_outcomes: dict[RowOutcome, RowOutcome] = field(default_factory=dict)
 
@@ -115,7 +120,7 @@ class _RowTyper:
         if read.effect == "leave-out" or (checked.draft and not checked.paid):
             self._note_outcome(index, "left-out", checked)
         elif grant and not is_imported:
-            self._spent_keys[index] = checked.keyed.key_as_spending
+            self._spent_keys[index] = checked.keyed.keys_as_spending
             if any(isinstance(one, RowImportedAsSpending) for one in checked.problems):
                 self._spent_earlier.add(index)
             self._spendings[index] = SpendingRow(
@@ -156,8 +161,10 @@ class _RowTyper:
     def compare_with_table(self, checked: CheckedRow) -> None:
         """Call this for every typed row, in their order."""
         index, read = self._unchecked.popleft()
-        if key := self._spent_keys.get(index):
-            checked.keyed = checked.keyed.model_copy(update={"family_keys": (key,)})
+        if keys := self._spent_keys.get(index):
+            checked.keyed = checked.keyed.model_copy(update={"family_keys": keys})
+        if self.needs_approval:
+            checked.keyed = checked.keyed.model_copy(update={"answers": tuple(self._iter_answered_texts(read))})
         if checked.is_new and index in self._spent_earlier:
             checked.problems.append(RowImportedAsSpending())
         if checked.is_new and read.paid not in (None, checked.paid):
@@ -174,6 +181,15 @@ class _RowTyper:
             self.unanswered.add(problem)
         else:
             checked.warnings.append(refusals.RowMentionsEnd())
+
+    def _iter_answered_texts(self, read: ReadRow) -> Iterator[AnsweredText]:
+        if read.effect:
+            yield AnsweredText(topic="row", heading="", text=str(read.fields.get("name", "")), answer=read.effect)
+        for note in read.notes:
+            source = self.found.questions[note.question]
+            text = note.text or quote_cell(" · ".join(source.lines))
+            if text or source.topic != "titles":
+                yield AnsweredText(topic=source.topic, heading=source.heading, text=text, answer=note.answer)
 
     def _find_problem(self, alarms: list[QuestionSource], read: ReadRow, checked: CheckedRow) -> Refused | None:
         topics = {source.topic for source in alarms}

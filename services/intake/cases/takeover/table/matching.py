@@ -16,6 +16,7 @@ Topic = Literal[
     "subtitle",
     "column",
     "comment",
+    "cut",
     "set-aside",
     "payment",
     "rest",
@@ -50,6 +51,7 @@ class TableMatching(BaseModel):
     answers: dict[MatchedText, Answer] = Field(
         {}, description="By the `id` of a question, of one of its texts, or of a row. The narrowest answer counts"
     )
+    reopened: set[MatchedText] = Field(set(), description="Questions that a column's empty meaning does not answer")
     ignore_missing: bool = Field(False, description="Accept sheets and columns that a corrected file no longer has")
 
     def get_sheet(self, name: str) -> SheetMatching:

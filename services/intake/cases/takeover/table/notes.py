@@ -75,6 +75,8 @@ class SheetNotes:
     ) -> None:
         self._doubts = doubts
         self._lines_above: list[str] = []
+        self._is_csv = sheet.name is None
+        self._width_above = 0
         self._place = ""
         self._has_places_in_addresses = False
         self._name = sheet.name or ""
@@ -148,6 +150,10 @@ class SheetNotes:
         name = self._name_row(read)
         notes = [self._titles, *self._subtitles, *self._iter_unread_cells(read, record)]
         notes += (self._build_note("comment", quote_cell(one)) for one in self._comments.pop(record.row.row.number, ()))
+        width = len(record.row.row.cells)
+        if self._is_csv and width < len(record.row.headings.row.cells) <= self._width_above:
+            notes.append(self._build_note("cut", quote_row(record.row.row)))
+        self._width_above = width
         if is_set_aside or record.row.row.may_be_set_aside:
             notes.append(self._build_note("set-aside", name, is_alarming=is_set_aside))
         if read.fields.get("kind") == "spending" and "kind" not in record.codes:
@@ -228,7 +234,8 @@ class SheetNotes:
                 is_alarming = is_readable and not is_empty and cells.mentions_end(written, heading)
             letter = get_column_letter(position + 1)
             note = self._build_note("column", written, letter, heading, is_alarming=is_alarming)
-            yield note._replace(answer=note.answer or "no-bearing") if position in self._dismissed else note
+            is_dismissed = position in self._dismissed and note.question not in self._matcher.matching.reopened
+            yield note._replace(answer=note.answer or "no-bearing") if is_dismissed else note
 
     def _build_note(
         self, topic: Topic, written: str, letter: str = "", heading: str = "", *, is_alarming: bool = False

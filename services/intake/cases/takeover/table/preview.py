@@ -9,7 +9,7 @@ from services.intake.cases.takeover.refusals import ImportHasWrongRows
 from services.intake.cases.takeover.results import CheckResult, RowFinding
 from services.intake.cases.takeover.schemas import describe_finding, list_budget_charges, list_totals
 from services.intake.cases.takeover.table import refusals
-from services.intake.cases.takeover.table.catalogue import list_titles_by_code
+from services.intake.cases.takeover.table.catalogue import list_steps_by_service, list_titles_by_code
 from services.intake.cases.takeover.table.checking import CheckedTable, UploadedTable, check_table
 from services.intake.cases.takeover.table.headings import load_table_definition
 from services.intake.cases.takeover.table.listing import list_rows
@@ -95,6 +95,7 @@ def build_table_preview(
         sheets=found.sheets,
         values=found.values,
         choices={"column": locator.titles} | choices,
+        steps=list_steps_by_service(table.catalogue, language),
     )
 
 

@@ -17,7 +17,7 @@ from shared.tables.remarks import SkippedRows
 MAX_TEXTS_PER_QUESTION = 60
 MAX_LISTED_TEXTS = 3000
 """Each is an input of the portal's form."""
-QUOTED_TOPICS = ("subtitle", "column", "comment")
+QUOTED_TOPICS = ("subtitle", "column", "comment", "cut")
 _OPTIONS_BY_TOPIC: dict[Topic, list[Answer]] = {
     "payment": ["paid", "unpaid", "leave-out"],
     "conflict": ["paid", "unpaid", "leave-out"],

@@ -99,3 +99,4 @@ class TablePreview(BaseModel):
     choices: dict[str, dict[str, str]] = Field(
         description="The titles of the codes that a matching can use: for `column`, and for each field of `values`"
     )
+    steps: dict[str, list[str]] = Field(description="The steps at which a case can go on, by its service's title")
