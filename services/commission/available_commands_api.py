@@ -12,7 +12,10 @@ from services.commission.benefits.stop.other_names import build_iin_name_mismatc
 from services.commission.body.access import get_local_date_of_body, load_all_deciding_bodies, load_deciding_body
 from services.commission.body.titles import collect_required_deciding_bodies
 from services.commission.body_available_commands import offer_create_deciding_body_commands, offer_membership_commands
-from services.commission.decisions.determination.available_commands import build_announce_refusal_commands
+from services.commission.decisions.determination.available_commands import (
+    build_announce_refusal_commands,
+    hold_decisions_until_income_is_corrected,
+)
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.agenda_available_commands import list_applications_in_agenda_form_choices
 from services.commission.sitting.model.domain import Sitting
@@ -50,6 +53,7 @@ async def list_application_commands(
     offers = await adapt_commands_to_hearing(
         work, case, caller, offers, build_announce_refusal_commands(case), language
     )
+    offers = hold_decisions_until_income_is_corrected(case, offers)
     commands = await filter_available_commands(request, selection.apply(offers, case), case)
     if has_prefilled_refusal_reasons(commands) or any(map(_shows_household, commands)):
         await log_data_access(request, caller, [application])

@@ -4,16 +4,18 @@ from collections.abc import Mapping
 from contextlib import suppress
 from datetime import datetime
 
-from shared.case.answers import create_case_calculator
+from shared.case.answers import create_case_calculator, is_household_unknown
 from shared.case.case import Case
 from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
 from shared.case.money.figures import load_entered_reference_amounts
+from shared.case.people.imported_household import HouseholdUnknown
 from shared.contracts.calculation import Calculation, Departure
 from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.calculation import (
     CALCULATION_FAILURES,
     calculate_grant,
+    check_grounds,
     describe_failed_calculation,
     find_excluded_grounds,
 )
@@ -47,9 +49,18 @@ async def load_calculator(
 async def load_excluded_grounds(
     work: UnitOfWork, case: Case, at: datetime, pending: Mapping[str, str] | None = None
 ) -> set[str]:
+    """While the family is unknown, a ground with a condition is also ruled out if that has no result."""
     if not any(ground.when for ground in case.procedure.refusal_grounds):
         return set()
-    return find_excluded_grounds(await load_calculator(work, case, at, pending))
+    calculator = await load_calculator(work, case, at, pending)
+    if not _lacks_household_rows(case):
+        return find_excluded_grounds(calculator)
+    holds = check_grounds(calculator)
+    return {ground.code for ground in case.procedure.refusal_grounds if ground.when and not holds.get(ground.code)}
+
+
+def _lacks_household_rows(case: Case) -> bool:
+    return bool(case.procedure.form.household_rows) and is_household_unknown(case)
 
 
 async def list_usable_ground_titles(work: UnitOfWork, case: Case, language: Language) -> dict[str, str]:
@@ -62,6 +73,8 @@ async def require_ground_not_excluded(
     work: UnitOfWork, case: Case, code: str, at: datetime, pending: Mapping[str, str] | None = None
 ) -> None:
     if code in await load_excluded_grounds(work, case, at, pending):
+        if _lacks_household_rows(case):
+            raise HouseholdUnknown
         raise GroundDoesNotApply(ground=next(g.title for g in case.procedure.refusal_grounds if g.code == code))
 
 

@@ -69,6 +69,8 @@ DECIDE_REVOCATION_TASK_CODE = "decide_revocation"
 """The task that belongs to no step and has no deadline: to end the hearing before a revocation."""
 REVIEW_EARLY_DECISION_TASK_CODE = "review_early_decision"
 """Another such task: to review a decision that relied on a wrong record of a delivery."""
+ENTER_HOUSEHOLD_TASK_CODE = "enter_household"
+CORRECT_INCOME_TASK_CODE = "correct_income"
 
 PARTICIPANT_ROLES = tuple(
     dict.fromkeys(

@@ -9,8 +9,10 @@ from shared.contracts.open_schemas import KNOWN_VALUES_KEY
 from shared.identity.roles import Role
 from shared.procedure.kinds import (
     CODES_OF_DEADLINES_WITHOUT_STEP,
+    CORRECT_INCOME_TASK_CODE,
     DECIDE_BREACH_TASK_CODE,
     DECIDE_REVOCATION_TASK_CODE,
+    ENTER_HOUSEHOLD_TASK_CODE,
     REVIEW_EARLY_DECISION_TASK_CODE,
     REVIEW_OBLIGATION_TASK_CODE,
     STEP_KINDS,
@@ -62,6 +64,8 @@ TaskKindCode = Annotated[
             DECIDE_BREACH_TASK_CODE,
             DECIDE_REVOCATION_TASK_CODE,
             REVIEW_EARLY_DECISION_TASK_CODE,
+            ENTER_HOUSEHOLD_TASK_CODE,
+            CORRECT_INCOME_TASK_CODE,
         ]
     ),
 ]

@@ -57,6 +57,12 @@ class Network:
         for reader, rows in rows_by_reader.items():
             await self._insert(reader, sorted(rows, key=lambda row: (row.stream, row.version)))
 
+    async def deliver_uploads(self) -> None:
+        """A command that names a file waits for its announcement."""
+        await self.collect()
+        for key in [key for key in self.queues if key[1] == "FileUploaded"]:
+            await self._insert(key[0], list(self.queues.pop(key)))
+
     async def deliver_one(self, random: Random) -> None:
         """Deliver the first event of any queue. It may stay there, and so be delivered again."""
         key = random.choice(list(self.queues))

@@ -228,6 +228,7 @@ class Player:
             path = next(inner["upload"] for inner in form["properties"].values() if "upload" in inner)
             response = await self.world.office.send(token, "POST", path, files={"file": self._build_files("scan")[0]})
             text = text.replace("uploaded-scan", response.json().get("digest", ""))
+            await self.world.office.system.network.deliver_uploads()
         return json.loads(text)
 
     async def _repeat_request(self, command: str, nth: int) -> bool:

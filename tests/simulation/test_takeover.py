@@ -1,16 +1,23 @@
 """An office moves in. The simulated office is used because it is quick to reset and checks its own invariants."""
 
+import json
 from decimal import Decimal
 from uuid import UUID
 
 import pytest
 
 from reglament.demo.people import make_valid_iin_or_bin
+from services.commission.decisions.determination.api import refuse_application
+from services.commission.decisions.determination.available_commands import hold_decisions_until_income_is_corrected
 from services.intake.cases.takeover import domain
 from services.intake.cases.takeover.claims import HeldContract, find_claim
 from services.intake.cases.takeover.steps import list_reachable_steps
+from shared.case.eligibility import require_ground_not_excluded
 from shared.case.events import CaseEvent
+from shared.case.loading import load_case
+from shared.case.people.imported_household import HouseholdUnknown
 from shared.contracts.commission import ApplicationDecided
+from shared.web.available_commands.offer import CandidateCommand
 from tests.simulation.acts import PROVIDER, SOURCE_BY_KIND, build_edition
 from tests.simulation.history import History, replay
 from tests.simulation.inspection import inspect_installation
@@ -244,6 +251,10 @@ async def test_family_is_unknown_until_a_clerk_enters_it(office: Office) -> None
     [advice] = await office.find("official", f"{COMMISSION}/applications/{case}/calculations")
     assert advice["outcome"] == "incomplete"
     assert "Enter the family" in (await office.open_page("official", f"/cases/{case}")).text
+    assert "Entering the family" in (await office.open_page("official", "/work")).text
+    work = await office.system.nodes["commission"].begin_unit_of_work()
+    with pytest.raises(HouseholdUnknown):
+        await require_ground_not_excluded(work, await load_case(work, case), "above-poverty-line", work.now)
     alone = {"project": {"household.1.born": "1990-05-14"}, "reason": "She lives alone"}
     await office.command("official", f"{INTAKE}/applications/{case}/corrections", alone)
     await office.system.settle()
@@ -267,6 +278,55 @@ async def test_income_test_asks_for_an_imported_family(office: Office) -> None:
     await office.system.settle()
     assert "Enter the family" not in (await office.open_page("official", page)).text
     await office.command("official", path, body | {"incomes": {"0": "200000", "1": "0"}})
+
+
+async def test_family_entered_after_the_income_gives_a_task(office: Office) -> None:
+    world = await start(office, take_over(PERSON | {"of": "benefit"} | build_running_case("benefit", "income")))
+    case = world.cases["A"].id
+    path = f"/api/expertise/v1/applications/{case}/income"
+
+    async def has_task_after(route: str, body: Json) -> bool:
+        await office.command("official", route, body)
+        await office.system.settle()
+        return "for the whole family" in (await office.open_page("official", "/work")).text
+
+    assert not await has_task_after(path, {"incomes": {"0": "200000"}, "findings": "Payslips"})
+    family = {"household": [{"number": make_valid_iin_or_bin("90010130001"), "name": "Text"}], "reason": "On file"}
+    assert await has_task_after(f"{INTAKE}/applications/{case}/corrections", family)
+    refusal = CandidateCommand("refuse-service", refuse_application, {})
+    assert hold_decisions_until_income_is_corrected(await world.load(world.cases["A"]), [refusal])[0].caution
+    corrected = {"incomes": {"0": "200000", "1": "0"}, "findings": "Payslips", "reason": "The family"}
+    assert not await has_task_after(f"{path}/corrections", corrected)
+
+
+async def test_months_beyond_the_act_are_named_with_their_sum(office: Office) -> None:
+    [problem] = (await check(await start(office), BENEFIT | {"last_month": "2027-05-01"}))["problems"]
+    assert "86500tenge" in "".join(problem["detail"].split()), "January to May, at 17,300 each"
+
+
+@pytest.mark.parametrize("answers", [("paid-only", "no-bearing"), ("no-bearing", "paid-only")])
+async def test_two_waiting_imports_count_a_rows_money_once(office: Office, answers: tuple[str, str]) -> None:
+    await start(office, Move("policy", enter={"four-eyes": True}))
+    edition = build_edition("direct").edition
+    table = "ИИН;ФИО;Вид помощи;Дата решения;Сумма;Выплачено по;Прочее\n"
+    table += f"{make_valid_iin_or_bin('90010130001')};Ким Ян;taught-at-home;20.10.2026;4000;10.2026;второй ребёнок"
+    defaults = {"service": edition.code}
+
+    async def send(route: str, given: Json, **data: str) -> Json:
+        data["matching"] = json.dumps({"sheets": {"": {"defaults": defaults}}, "answers": given})
+        files = {"file": ("old.csv", table.encode())}
+        return (await office.send(office.tokens["official"], "POST", IMPORTS + route, files=files, data=data)).json()
+
+    [row] = (await send("/tables/checks", {}))["rows"]
+    waiting = []
+    for given in ({row["id"]: answer} for answer in answers):
+        waiting.append((await send("/tables", given, digest=(await send("/tables/checks", given))["digest"]))["id"])
+    page = (await office.open_page("colleague", f"/imports/{PROVIDER}/{waiting[answers.index('paid-only')]}")).text
+    assert all(text in page for text in ("Ким Ян", "второй ребёнок", "Only what was paid"))
+    for key in waiting:
+        await office.command("colleague", f"{IMPORTS}/{key}/approval", {})
+        await office.system.settle()
+    assert (await read_statement(office))["sent"] == 4000
 
 
 async def test_contracts_page_offers_to_order_the_rest_and_shows_no_empty_payment(office: Office) -> None:

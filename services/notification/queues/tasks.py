@@ -37,6 +37,7 @@ from services.notification.deadline.rules import load_escalation_rules
 from services.notification.queues.obligations import iter_obligation_tasks
 from services.notification.tracking.early_decisions import find_early_decisions
 from shared.calendar.short_explanation import shorten_deadline_explanation
+from shared.case.answers import is_household_unknown, is_past_last_decision
 from shared.case.case import Case
 from shared.case.deadlines.limits import (
     TimeLimit,
@@ -50,6 +51,7 @@ from shared.case.disputes.reduction import ReductionHearing, find_open_hearing_o
 from shared.case.events import CaseEvent
 from shared.case.people.address import get_applicant_address, is_home_visit
 from shared.case.people.holders import find_task_holder, list_task_participants
+from shared.case.people.imported_household import find_outdated_income_step
 from shared.case.people.parties import (
     get_applicant_and_representative_accounts,
     get_iins_of_parties_without_linked_account,
@@ -67,7 +69,9 @@ from shared.kernel.store.event_store import EventRow
 from shared.procedure.display_names import get_display_names, get_participant_title, get_step_title
 from shared.procedure.kinds import (
     CODES_OF_DEADLINES_WITHOUT_STEP,
+    CORRECT_INCOME_TASK_CODE,
     DECIDE_REVOCATION_TASK_CODE,
+    ENTER_HOUSEHOLD_TASK_CODE,
     REVIEW_EARLY_DECISION_TASK_CODE,
     STEP_KINDS,
 )
@@ -97,6 +101,7 @@ def build_task_read_model_rows(subject: str, rows: list[EventRow], context: Proj
         *_iter_revocation_task_rows(case, recorded),
         *_iter_obligation_task_rows(case, recorded),
         *_iter_early_decision_task_rows(case, recorded),
+        *_iter_household_task_rows(case, recorded),
     ]
     return [task | {"digest": _compute_task_digest(task)} for task in tasks]
 
@@ -328,6 +333,21 @@ def _iter_early_decision_task_rows(case: Case, recorded: Mapping[UUID, datetime]
         came = _get_latest_event_recording_time(recorded, records)
         provider = case.registered.provider
         yield _build_undated_task_row(case, REVIEW_EARLY_DECISION_TASK_CODE, Role.HEAD, provider, came, shown)
+
+
+def _iter_household_task_rows(case: Case, recorded: Mapping[UUID, datetime]) -> Iterator[dict[str, object]]:
+    if step := find_outdated_income_step(case):
+        code, role, office = CORRECT_INCOME_TASK_CODE, step.role, case.get_step_office(step)
+    elif is_household_unknown(case) and not (case.progress.ended or is_past_last_decision(case)):
+        code, role, office = ENTER_HOUSEHOLD_TASK_CODE, Role.CHANCELLERY, case.registered.provider
+    else:
+        return
+    texts = load_display_names("typed-fields")
+    shown = {
+        **dict.fromkeys(("title", "step_title"), texts[code.replace("_", "-")].model_dump()),
+        "why": [texts["imported-without-household"].model_dump()],
+    }
+    yield _build_undated_task_row(case, code, role, office, min(recorded.values()), shown)
 
 
 def _iter_obligation_task_rows(case: Case, recorded: Mapping[UUID, datetime]) -> Iterator[dict[str, object]]:

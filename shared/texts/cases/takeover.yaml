@@ -67,9 +67,13 @@ problems:
     detail: {kk: "Ең ерте мүмкін күн: {earliest}.", ru: "Здесь возможна дата {earliest} или более поздняя.", en: "The earliest possible day is {earliest}."}
     fix: {kk: "Жолдағы күндерді тексеріңіз.", ru: "Проверьте даты в строке.", en: "Check the row's dates."}
   row-month-too-late:
-    title: {kk: "Көмек бұл айға дейін аяқталады", ru: "Помощь заканчивается раньше этого месяца", en: "The benefit ends before this month"}
+    title: &ends-earlier {kk: "Көмек бұл айға дейін аяқталады", ru: "Помощь заканчивается раньше этого месяца", en: "The benefit ends before this month"}
     detail: {kk: "Соңғы мүмкін ай: {last}.", ru: "Последний возможный месяц: {last}.", en: "The last possible month is {last}."}
-    fix: {kk: "Айларды және шешім күнін тексеріңіз. Мерзімді қысқартсаңыз, кейінгі айлар жаңа шешімсіз төленбейді.", ru: "Проверьте месяцы и дату решения. Если сократить срок, более поздние месяцы не будут выплачены без нового решения.", en: "Check the months and the day of the decision. If you shorten the period, the later months are not paid without a new decision."}
+    fix: &check-months {kk: "Айларды және шешім күнін тексеріңіз. Мерзімді қысқартсаңыз, кейінгі айлар жаңа шешімсіз төленбейді.", ru: "Проверьте месяцы и дату решения. Если сократить срок, более поздние месяцы не будут выплачены без нового решения.", en: "Check the months and the day of the decision. If you shorten the period, the later months are not paid without a new decision."}
+  row-period-too-long:
+    title: *ends-earlier
+    detail: {kk: "Соңғы мүмкін ай: {last}. Одан кейінгі айларға {sum:money} теңге келеді.", ru: "Последний возможный месяц: {last}. На более поздние месяцы приходится {sum:money} тенге.", en: "The last possible month is {last}. The later months come to {sum:money} tenge."}
+    fix: *check-months
   row-needs-amount:
     title: {kk: "Сұралған сома көрсетілмеген", ru: "Не указана запрошенная сумма", en: "The requested sum is missing"}
     fix: {kk: "Өтініштегі соманы енгізіңіз.", ru: "Впишите сумму из заявления.", en: "Enter the sum from the application."}
@@ -137,6 +141,12 @@ problems:
   row-needs-last-month:
     title: {kk: "Соңғы ай көрсетілмеген", ru: "Не указан последний месяц", en: "The last month is missing"}
     fix: {kk: "Оны шешімнен алып жазыңыз: акт бойынша анықтау мүмкін емес.", ru: "Впишите его из решения: по акту его определить нельзя.", en: "Enter it from the decision. The act alone does not give it."}
+  household-unknown:
+    title: {kk: "Отбасы құрамы әлі белгісіз", ru: "Состав семьи ещё неизвестен", en: "The family is not known yet"}
+    fix: {kk: "Алдымен кеңсе отбасын іске енгізуі керек.", ru: "Сначала канцелярия должна внести семью в дело.", en: "A clerk must first enter the family in the case."}
+  income-misses-members:
+    title: {kk: "Табыс отбасы енгізілгенге дейін есептелген", ru: "Доход рассчитан до того, как внесли семью", en: "The income was calculated before the family was entered"}
+    fix: {kk: "Алдымен табыс есебін түзету керек.", ru: "Сначала нужно исправить расчёт дохода.", en: "The income must be corrected first."}
   row-has-no-household:
     title: {kk: "Отбасы құрамы белгісіз", ru: "Состав семьи неизвестен", en: "The family is unknown"}
     fix: {kk: "«Отбасы мүшелері» бағанын қосыңыз немесе отбасын кейін істе енгізіңіз. Оған дейін ештеңе есептелмейді, ал қайталап тағайындау тек өтініш беруші бойынша тексеріледі.", ru: "Добавьте столбец «Члены семьи» или внесите семью позже в деле. До этого ничего не рассчитывается, а повторное назначение проверяется только по заявителю.", en: "Add the column “Household”, or enter the family in the case later. Until then nothing is calculated, and only the applicant is checked for a second grant."}

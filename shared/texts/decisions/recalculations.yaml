@@ -19,8 +19,8 @@ commands:
       replies: {title: {kk: "Қарсылықтарға жауаптар", ru: "Ответы на возражения", en: "Answers to the objections"}}
       announced: {title: {kk: "Өтініш берушіге хабарланғаны", ru: "Объявлено заявителю", en: "Announced to the applicant"}}
       replace_stated:
-        title: {kk: "Басшы белгілеген соманы формуламен ауыстыру", ru: "Заменить установленную руководителем сумму расчётной", en: "Replace the sum that the head stated with the formula's"}
-        hint: {kk: "Шешім есептен ауытқыған. Формулаға тек басшы қайта орала алады.", ru: "Решение отступило от расчёта. Вернуться к формуле может только руководитель.", en: "The decision departed from the calculation. Only the head can return to the formula."}
+        title: {kk: "Шешімде көрсетілген соманы формуламен ауыстыру", ru: "Заменить указанную в решении сумму расчётной", en: "Replace the stated sum with the formula's"}
+        hint: {kk: "Бұл сома мұнда есептелмеген. Формулаға тек басшы қайта орала алады.", ru: "Эта сумма здесь не рассчитывалась. Вернуться к формуле может только руководитель.", en: "That sum was not calculated here. Only the head can return to the formula."}
       announce:
         title: {kk: "Азайту туралы өтініш берушіге хабарлау", ru: "Объявить заявителю об уменьшении", en: "Announce the reduction to the applicant"}
         hint: {kk: "Төлемдер әзірге өзгермейді. Тыңдаудан кейін осы нысанды қайта жіберіңіз.", ru: "Выплаты пока не изменятся. После заслушивания отправьте эту форму ещё раз.", en: "The payments do not change yet. Send this form again after the hearing."}
@@ -54,7 +54,7 @@ problems:
     title: {kk: "Жауаптар да, төлемдер де өзгермейді", ru: "Ни ответы, ни выплаты не меняются", en: "Neither the answers nor the payments change"}
     fix: {kk: "Өзгерген жауаптарды енгізіңіз.", ru: "Внесите изменившиеся ответы.", en: "Enter the answers that have changed."}
   stated-sum-would-be-replaced:
-    title: {kk: "Бұл айлардың сомасын басшы белгілеген", ru: "Сумму за эти месяцы установил руководитель", en: "The head stated the sum of these months"}
+    title: {kk: "Бұл айлардың сомасы шешімде көрсетілген", ru: "Сумма за эти месяцы указана в решении", en: "The decision states the sum of these months"}
     fix:
       kk: "Қайта есептеу оны формула бойынша сомамен ауыстырады. Бұл дұрыс болса, басшы белгі қойып, қайта жібереді."
       ru: "Перерасчёт заменит её суммой по формуле. Если это верно, руководитель ставит отметку и отправляет форму ещё раз."

@@ -30,3 +30,6 @@ other-birth-date:
   kk: "ЖСН-нің алғашқы цифрлары туған күніне сәйкес келмейді. Бұл қате болмауы да мүмкін. Құжатпен салыстырыңыз."
   ru: "Первые цифры ИИН не совпадают с датой рождения. Это не всегда ошибка. Сверьте с документом."
   en: "The IIN's first digits differ from the date of birth. This is not always a mistake. Compare both with the document."
+enter-household: {kk: Отбасы құрамын енгізу, ru: Внесение состава семьи, en: Entering the family}
+correct-income: {kk: Табысты бүкіл отбасына қайта есептеу, ru: Пересчёт дохода на всю семью, en: Correcting the income for the whole family}
+imported-without-household: {kk: Іс отбасы құрамынсыз көшірілген., ru: Дело перенесено без состава семьи., en: The case was imported without its family.}

@@ -8,12 +8,12 @@ from jsonschema import Draft202012Validator
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.online_filing import fill_draft_application
 from shared.case.answers import collect_case_answers
-from tests.benchmarks.pages import open_page
 from tests.documents.pdf_text import extract_pdf_text as words_on
 from tests.journeys.available_commands import FormFiller, fetch_available_commands
 from tests.journeys.downloads import download
 from tests.journeys.installation import Installation, Json
 from tests.journeys.other_procedures import StepwiseDriver
+from tests.journeys.plain_pages import open_page
 from tests.support.law_today import prepare_case, prepare_stage
 from tests.support.typed_acts import DAY, build_assistance, build_hives, enter_poverty_line
 
@@ -244,9 +244,7 @@ async def test_draft_takes_the_household_on_one_page(installation: Installation)
     draft = await cabinet.command("/api/intake/v1/drafts", {"procedure": edition.code, "estimated": estimated})
     path = f"/drafts/{draft['id']}"
     page = await open_page(installation, cabinet, f"{path}/give-project")
-    await page.submit(
-        {"project.title": "Help", **{f"household.0.{part}": text for part, text in child.items()}}, "Save"
-    )
+    await page.submit({f"household.0.{part}": text for part, text in child.items()}, "Save")
     await page.goto(f"{path}/give-own-data")
     assert not page.select("[name*=household]")
     own = {

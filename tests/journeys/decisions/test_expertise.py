@@ -12,7 +12,6 @@ from unittest.mock import AsyncMock
 from uuid import UUID
 from zipfile import ZipFile
 
-import httpx
 import pytest
 from openpyxl import load_workbook
 
@@ -27,7 +26,7 @@ from shared.documents.published import build_subject_id_for_legal_act
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
-from tests.browser.plain_page import PlainPage, read_text
+from tests.browser.plain_page import read_text
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.erasure import erase_applicant, open_path
 from tests.journeys.filing import POWER_OF_ATTORNEY_DOCUMENTS
@@ -35,6 +34,7 @@ from tests.journeys.installation import CASE_SERVICES, Installation, Json
 from tests.journeys.live import watch_cabinet
 from tests.journeys.officials import hire_official
 from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, StepwiseDriver, prepare_case
+from tests.journeys.plain_pages import open_page
 from tests.support.variations import variations
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
@@ -92,17 +92,6 @@ async def give_opinion(installation: Installation, case: StepwiseDriver, expert:
         expertise_path(case, "opinions"),
         {**POSITIVE_FINDINGS, **build_max_points(case), **other},
     )
-
-
-async def open_page(installation: Installation, reader: Client, path: str) -> PlainPage:
-    cookies = {"session": reader.token, "lang": "en"}
-    transport = httpx.AsyncHTTPTransport(limits=httpx.Limits(max_keepalive_connections=0))
-    http = httpx.AsyncClient(
-        base_url=installation.url, transport=transport, cookies=cookies, follow_redirects=True, timeout=60
-    )
-    page = PlainPage(http)
-    await page.goto(path)
-    return page
 
 
 async def publish_requisites(installation: Installation, parties: Json) -> None:

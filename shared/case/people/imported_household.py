@@ -1,0 +1,25 @@
+"""What must wait in a case that was imported without its family."""
+
+from shared.case.answers import is_past_last_decision
+from shared.case.case import Case
+from shared.case.reports import collect_reports
+from shared.procedure.format import ProcedureStep
+from shared.refusal import Refused
+
+
+class HouseholdUnknown(Refused):
+    """The case was imported without its family, which a clerk must enter first."""
+
+
+class IncomeMissesMembers(Refused):
+    """The income was calculated before the family was entered. This is only a caution, and no command is refused for it."""
+
+
+def find_outdated_income_step(case: Case) -> ProcedureStep | None:
+    """Return the step whose income counts fewer people than the family has now, while it can be corrected."""
+    if not (case.imported_at and case.household) or case.progress.ended or is_past_last_decision(case):
+        return None
+    for code, report in collect_reports(case).items():
+        if report.latest.income and report.latest.income.members <= len(case.household):
+            return case.procedure.steps[code][1]
+    return None
