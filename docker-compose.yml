@@ -237,7 +237,7 @@ services:
     user: ${HOME_OWNER:-1000:1000}
     command: [backup, --help]
     environment:
-      <<: [*surroundings, *database]
+      <<: [*surroundings, *database, *mail]  # `prepare-upgrade` builds the read models of e-mail and SMS too
       POSTGRES_ADMIN: ${POSTGRES_ADMIN:-postgres}
       REGLAMENT_HOME: /var/lib/reglament
       SECRETS: /var/lib/reglament/secrets

@@ -4,7 +4,7 @@ import asyncio
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from itertools import product
+from itertools import count, product
 from time import monotonic
 from typing import Any
 
@@ -51,7 +51,9 @@ class Verification:
         with track_progress("Checking", len(checks) + len(copies), "checks") as progress:
             for service, check in checks:
                 progress.title = f"Checking {service}: {check}"
+                next_page_numbers = count(2)
                 async for page in self.client.pages(f"/api/{service}/v1/checks/{check}"):
+                    progress.title = f"Checking {service}: {check}, page {next(next_page_numbers):,}"
                     for wrong in page["differences"]:
                         self._report_difference(service, **wrong)
                 progress.done += 1

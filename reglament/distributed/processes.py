@@ -162,7 +162,7 @@ async def run_worker(service: str, settings: Settings) -> None:
             node.loops["receiver"] = partial(
                 run_kafka_event_receiver, node.store, cluster, DeadLetterCipher(settings.secret)
             )
-        await node.start()
+        await node.start(shares_duties=True)
         if service == "intake":
             notary = build_signature_verifier(node, settings.secret)
             await begin(node, settings.secret, notary, KafkaTransport(cluster))

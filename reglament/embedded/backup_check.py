@@ -108,8 +108,8 @@ async def _find_restored_data_problems(node: ServiceNode) -> AsyncIterator[Consi
         problems, place = await find_documents_with_missing_file(node.store, node.vault, place, ROWS_PER_PAGE)
         for problem in problems:
             yield problem
+    await ensure_read_model_built(*node.read_model_projectors)
     for projector in node.read_model_projectors:
-        await ensure_read_model_built(projector)
         view = projector.projection.name
         for row in await node.store.pool.fetch(SELECT_FAILED_SUBJECTS_OF_PROJECTION_SQL, view):
             yield ConsistencyProblem("view", f"{view}/{row['subject']}", f"the projection fails: {row['error']}")

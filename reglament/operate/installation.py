@@ -1,4 +1,4 @@
-"""Commands for a whole installation: `login`, `logout`, `rebuild`, `backup-key`, `backup` and `restore`."""
+"""Commands for a whole installation: `login`, `logout`, `rebuild`, `prepare-upgrade`, `backup-key`, `backup` and `restore`."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -174,6 +174,20 @@ def restore(
     return print_result(
         result, as_json, lambda t: f"restored {t['restored']}" + (MISSING_EVENTS_WARNING.format(**t) if missing else "")
     )
+
+
+@app.command("prepare-upgrade")
+@_report_interruption()
+@track_progress("Loading Reglament")
+def prepare_upgrade(
+    discard: Annotated[bool, typer.Option("--discard", help="Only delete what was prepared.")] = False,
+    as_json: JsonOutputOption = False,
+) -> None:
+    """Build this release's read models while the earlier release serves, so that the upgrade's stop is short."""
+    from reglament.embedded import upgrade
+
+    report = run_async_or_exit_on_error(upgrade.prepare_upgrade(find_data_folder(), discard=discard), "Connecting")
+    print_result(report, as_json, lambda t: "Nothing is prepared now." if discard else upgrade.format_report(t))
 
 
 def _restore_keys(source: Path, key: Path | None, as_json: bool) -> None:

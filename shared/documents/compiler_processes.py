@@ -5,7 +5,6 @@ stopped. The subprocesses are reused, because starting one costs more than compi
 """
 
 import atexit
-import os
 import pickle
 import signal
 import sys
@@ -17,12 +16,13 @@ from threading import Event, Thread
 
 from shared.documents import typst_compiler
 from shared.documents.typst_compiler import CompileError, CompileJob
+from shared.kernel.runtime.cores import count_usable_cores
 from shared.kernel.runtime.limited_subprocess import PROJECT_ROOT, SubprocessFailed
 from shared.refusal import Refused
 
 BASE_CPU_LIMIT_SECONDS = 5.0
 """The CPU time limit for compiling a short document. A normal one needs about a hundredth of this."""
-MAX_IDLE_PROCESSES = min(max(os.cpu_count() or 1, 2), 8)
+MAX_IDLE_PROCESSES = min(max(count_usable_cores(), 2), 8)
 """How many compiler subprocesses are kept for reuse: one per core, so that many documents can be rendered in parallel."""
 SURPLUS_PROCESS_IDLE_TIMEOUT_SECONDS = 30.0
 """How long the idle subprocesses are kept after the last document. Then all but one are stopped to free their memory."""

@@ -31,6 +31,7 @@ class CalendarFollower:
     projectors: Sequence[Projector] = ()
     _count: int = 0
     _recalculated_count: int = 0
+    _has_checked_tables: bool = False
 
     async def load(self) -> None:
         """Adopt the stored amendments. Call this before the process calculates its first deadline."""
@@ -38,10 +39,6 @@ class CalendarFollower:
         self._recalculated_count = self._count
 
     async def run(self) -> None:
-        """First finish a recalculation that a crash interrupted, or that came while no worker was running."""
-        for projector in self.projectors if self._count else ():
-            if not await has_current_amendments(projector):
-                await rebuild_read_model(projector)
         self.store.integration_event_wakeups.add(wakeup := asyncio.Event())
         try:
             while True:
@@ -55,12 +52,25 @@ class CalendarFollower:
             self.store.integration_event_wakeups.discard(wakeup)
 
     async def catch_up(self) -> None:
-        """Rebuild even if another worker already has, because this one may have written old deadlines since then."""
+        """Adopt new amendments. Only the worker that writes the read models rebuilds them."""
         await self._read_amendments()
-        if (count := self._count) != self._recalculated_count:
-            for projector in self.projectors:
-                await rebuild_read_model(projector)
-            self._recalculated_count = count
+        count = self._count
+        is_responsible = self.store.duties.has_main_duty
+        if is_responsible and (outdated := await self._list_outdated()):
+            await rebuild_read_model(*outdated)
+        self._recalculated_count = count
+        self._has_checked_tables = is_responsible
+
+    async def _list_outdated(self) -> Sequence[Projector]:
+        """After a new amendment that is every read model, because this worker may just have written old deadlines.
+
+        After a start or a takeover, it is those whose recalculation was interrupted or never began.
+        """
+        if self._count != self._recalculated_count:
+            return self.projectors
+        if self._has_checked_tables or not self._count:
+            return []
+        return [projector for projector in self.projectors if not await has_current_amendments(projector)]
 
     def close(self) -> None:
         self._adopt(())

@@ -33,6 +33,9 @@ from shared.transport.workarounds.undecodable_records import replace_undecodable
 
 MAX_BATCH_RECORDS = 500
 RETRY_DELAY_SECONDS = 0.3
+SESSION_TIMEOUT_MS = 6000
+"""Kafka gives a silent worker's partitions to the others after this time. It is the shortest that brokers allow by default."""
+HEARTBEAT_INTERVAL_MS = 1500
 FETCH_MAX_WAIT_MS = 1500
 """How long Kafka holds a fetch request open when it has no records.
 
@@ -81,6 +84,8 @@ class _KafkaEventReceiver:
             batch=True,
             max_records=MAX_BATCH_RECORDS,
             batch_timeout_ms=ENDLESS_BATCH_TIMEOUT_MS,
+            session_timeout_ms=SESSION_TIMEOUT_MS,
+            heartbeat_interval_ms=HEARTBEAT_INTERVAL_MS,
             fetch_max_wait_ms=FETCH_MAX_WAIT_MS,
             consumer_timeout_ms=FETCH_MAX_WAIT_MS,
             parser=parse_kafka_batch_without_headers,

@@ -18,7 +18,6 @@ from shared.contracts.delivery import NoticeHandedOver
 from shared.contracts.intake import PolicySet, WithdrawalRequested
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
-from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from shared.kernel.store.event_store import Conflict
 from shared.web.access import find_routes_without_access_rule
 from shared.web.idempotency import find_routes_without_idempotency_key
@@ -42,6 +41,7 @@ from tests.commission.office import (
     CommissionDriver,
 )
 from tests.support.apis import borrow_routes
+from tests.support.missing_files import list_missing_files
 
 
 @pytest.fixture(scope="module")
@@ -623,10 +623,10 @@ class TestContract:
             for number in (1, 2, 3)
         ]
         assert ([first.content, second.content], third.status_code) == (pages[:2], 404)
-        before, _ = await find_documents_with_missing_file(office.store, office.vault, "", 1000)
+        before = await list_missing_files(office.store, office.vault)
         lost = hashlib.sha256(pages[1]).hexdigest()
         await office.store.pool.execute("delete from documents where person = $1 and digest = $2", application, lost)
-        after, _ = await find_documents_with_missing_file(office.store, office.vault, "", 1000)
+        after = await list_missing_files(office.store, office.vault)
         assert [problem.subject for problem in after if problem not in before] == [f"contract:{application}"]
 
     async def test_scan_of_a_refused_signature_is_not_stored(self, office: CommissionDriver) -> None:

@@ -11,10 +11,10 @@ from pypdf import PdfReader
 
 from shared.documents import issuing
 from shared.documents.codes import derive_document_lookup_code
-from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from shared.web.documents import verify_document
 from tests.commission.office import FARIDA, HEAD, MEMBERS, PREFIX, SECRET, CommissionDriver
 from tests.documents.pdf_text import extract_pdf_text
+from tests.support.missing_files import list_missing_files
 
 PDF_END_MARKER = b"%%EOF"
 
@@ -144,7 +144,7 @@ async def test_lost_document_is_reported_unless_its_applicant_was_erased(office,
     both = [sitting.first, sitting.second]
     await office.store.pool.execute("delete from documents where person = any($1::uuid[])", both)
     await office.vault.delete_key(sitting.second)
-    problems, _ = await find_documents_with_missing_file(office.store, office.vault, "", 1000)
+    problems = await list_missing_files(office.store, office.vault)
     lost = [problem.subject for problem in problems if sitting.id in problem.subject]
     assert lost == [f"protocol/{sitting.id}/{sitting.first}"]
 

@@ -13,7 +13,9 @@ from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from tests.kernel.samples import (
     LoanOpened,
     LoanRenewed,
+    append_rows,
     begin_loan_work,
+    build_row,
     read_all_events,
 )
 from tests.support.stores import MARCH_2019
@@ -84,6 +86,12 @@ async def lend_to_named_person(store: EventStore, vault: KeyVault, title: str, n
     await vault.create_key(person)
     await record_loan_opened(store, vault, title, Personal(person=person, text=name))
     return person
+
+
+async def erase_person(store: EventStore, vault: KeyVault, person: UUID) -> None:
+    """Delete the person's key, and then store the erasure event."""
+    await vault.delete_key(person)
+    await append_rows(store, build_row(f"intake:{person}", 1, str(person), "ApplicantErased", origin="intake"))
 
 
 async def has_renewals(store: EventStore, expected: dict[str, int]) -> bool:

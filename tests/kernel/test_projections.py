@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Sequence
 from dataclasses import replace
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 import asyncpg
 import pytest
@@ -18,6 +18,7 @@ from tests.kernel.loan_projection import (
     LOANS,
     TABLE_DDL,
     build_projector,
+    erase_person,
     fold_loan,
     has_renewals,
     lend_to_named_person,
@@ -121,8 +122,7 @@ class TestFailingFold:
 
 @pytest.fixture
 def small_rebuild_chunks(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Make a rebuild use small chunks, so that its reading, folding and writing overlap."""
-    monkeypatch.setattr("shared.kernel.projections.rebuild.SUBJECTS_PER_REBUILD_CHUNK", 7)
+    monkeypatch.setattr("shared.kernel.projections.full_pass.MAX_EVENTS_PER_CHUNK", 22)
 
 
 @pytest.mark.usefixtures("small_rebuild_chunks")
@@ -351,12 +351,6 @@ def build_projection_with_length() -> Projection:
         return [{**row, "length": len(subject)} for row in fold_loan(subject, rows, keys)]
 
     return replace(LOANS, table_ddl=TABLE_DDL.replace("borrower text", "borrower text, length int"), fold=fold)
-
-
-async def erase_person(store: EventStore, vault: KeyVault, person: UUID) -> None:
-    """Delete the person's key, and then store the erasure event."""
-    await vault.delete_key(person)
-    await append_rows(store, build_row(f"intake:{person}", 1, str(person), "ApplicantErased", origin="intake"))
 
 
 async def has_total_renewals(store: EventStore, expected: int) -> bool:

@@ -1,6 +1,6 @@
 """Read models of a service's own private streams."""
 
-from shared.kernel.checks.read_models import compare_read_model_with_events
+from shared.kernel.checks.read_models import compare_read_models_with_events
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.projections.runner import run_projections
@@ -35,7 +35,7 @@ class TestProjectionOfPrivateStreams:
         await open_or_renew_loan(store, vault, "abai")
         projector = Projector(LOAN_STREAMS, store, vault)
         await rebuild_read_model(projector)
-        assert await compare_read_model_with_events(projector, "", 100) == ([], None)
+        assert await compare_read_models_with_events([projector], "", 100) == ([], None)
         await store.pool.execute("update views.lent set happened = 9")
-        problems, _ = await compare_read_model_with_events(projector, "", 100)
+        problems, _ = await compare_read_models_with_events([projector], "", 100)
         assert [(d.check, d.subject) for d in problems] == [("view", "lent/loan:abai")]

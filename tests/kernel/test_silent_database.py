@@ -194,7 +194,7 @@ async def test_rebuild_that_lost_its_lock_stops_and_can_be_repeated(
         await asyncio.Event().wait()
 
     with monkeypatch.context() as patch:
-        patch.setattr(rebuild, "_fill_shadow_table", compute_forever)
+        patch.setattr(rebuild, "run_full_pass", compute_forever)
         rebuilding = asyncio.create_task(rebuild.rebuild_read_model(projector))
         await eventually(lambda: asyncio.sleep(0, rebuilding.done()))
     assert isinstance(rebuilding.exception(), CONNECTION_ERRORS)

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from shared.kernel.checks.read_models import compare_read_model_with_events
+from shared.kernel.checks.read_models import compare_read_models_with_events
 from shared.kernel.projections.rebuild import ensure_read_model_built, is_read_model_built, rebuild_read_model
 from shared.kernel.projections.runner import recompute_read_model_rows
 from shared.kernel.projections.totals import Totals
@@ -45,7 +45,7 @@ async def test_check_finds_wrong_totals(store: EventStore, vault: KeyVault) -> N
     projector = build_projector(store, vault, COUNTED_LOANS)
     await record_loan_opened(store, vault, "abai")
     await ensure_read_model_built(projector)
-    assert await compare_read_model_with_events(projector, "", 10) == ([], None)
+    assert await compare_read_models_with_events([projector], "", 10) == ([], None)
     await store.pool.execute("update views.loans_totals set letters = 5")
-    [problem], _ = await compare_read_model_with_events(projector, "", 10)
+    [problem], _ = await compare_read_models_with_events([projector], "", 10)
     assert "loans/totals" in str(problem)

@@ -77,8 +77,7 @@ async def _list_event_ids(node: ServiceNode) -> set[str]:
 
 
 async def _build_read_models(node: ServiceNode) -> None:
-    for projector in node.read_model_projectors:
-        await ensure_read_model_built(projector)
+    await ensure_read_model_built(*node.read_model_projectors)
     for name, model in node.sequential_read_models.items():
         if await model.is_active():
             await _build_sequential_read_model(node, name)

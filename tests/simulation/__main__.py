@@ -1,12 +1,12 @@
 """`make simulate`: play histories from fresh seeds on several processes, and print those that break an invariant."""
 
 import argparse
-import os
 import sys
 import time
 from collections import Counter
 from pathlib import Path
 
+from shared.kernel.runtime.cores import count_usable_cores
 from shared.progress import show_progress, track_progress
 from shared.texts.commands import load_command_texts
 from tests.simulation.workers import Outcome, iter_outcomes
@@ -48,7 +48,7 @@ def parse_count(text: str) -> int:
 
 
 def main() -> int:
-    workers = len(os.sched_getaffinity(0))
+    workers = count_usable_cores()
     parser = argparse.ArgumentParser(prog="python -m tests.simulation", description=__doc__)
     parser.add_argument("--histories", type=parse_count, default=100, help="how many to play")
     parser.add_argument("--seed", type=int, default=int(time.time()) * 1000, help="the first seed")

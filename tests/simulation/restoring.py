@@ -47,8 +47,7 @@ async def _start_copy(copy: SimulatedSystem) -> None:
     await prepare_databases(copy.postgres, demonstration=True)
     await copy.start()
     for node in copy.nodes.values():
-        for projector in node.read_model_projectors:
-            await ensure_read_model_built(projector)
+        await ensure_read_model_built(*node.read_model_projectors)
     copy.start_feed()
     await copy.settle()
 

@@ -234,8 +234,8 @@ async def run_simulated_system(folder: Path) -> AsyncIterator[SimulatedSystem]:
         stack.callback(logging.getLogger("reglament").removeHandler, collector)
         try:
             await system.start()
-            for projector in system.nodes["notification"].read_model_projectors:
-                await ensure_read_model_built(projector)  # The prepared databases lack those for e-mail.
+            # The prepared databases lack those for e-mail.
+            await ensure_read_model_built(*system.nodes["notification"].read_model_projectors)
             yield system
         finally:
             await system.stop()

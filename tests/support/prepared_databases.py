@@ -35,8 +35,9 @@ async def _build_read_models(postgres: EmbeddedPostgres, service: str) -> None:
         stack.push_async_callback(store.close)
         vault = await stores.open_encryption_key_vault(postgres, service)
         stack.push_async_callback(vault.close)
-        for projector in build_service_node(service, store, vault, SystemClock(), bytes(32)).read_model_projectors:
-            await ensure_read_model_built(projector)
+        await ensure_read_model_built(
+            *build_service_node(service, store, vault, SystemClock(), bytes(32)).read_model_projectors
+        )
 
 
 def _copy_with_owners(source: Path, target: Path) -> None:

@@ -33,7 +33,8 @@ REMINDER_SOURCES = (
 async def run_reminder_loop(node: ServiceNode) -> None:
     """Send due reminders forever."""
     while True:
-        await send_due_reminders(node)
+        if node.store.duties.has_main_duty:
+            await send_due_reminders(node)
         await asyncio.sleep(POLL_SECONDS)
 
 

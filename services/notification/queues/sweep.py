@@ -39,7 +39,7 @@ async def run_escalation_loop(node: ServiceNode) -> None:
         if written_position is None or await _has_work_queue_projection_caught_up(node, written_position):
             written_position = (
                 await node.store.get_head_position(OWN_INTEGRATION_EVENTS_FILTER)
-                if await escalate_overdue_actions(node)
+                if node.store.duties.has_main_duty and await escalate_overdue_actions(node)
                 else None
             )
         await sleep_longer_while_idle(

@@ -1,7 +1,7 @@
 """Check that every event handler (reaction) wrote its results exactly once: none is duplicated and none is missing."""
 
 import asyncio
-from collections.abc import AsyncIterator, Iterable, Sequence
+from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 
 import asyncpg
@@ -13,6 +13,7 @@ from shared.kernel.node import ServiceNode
 from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
 from shared.kernel.projections.projection import SELECT_PAGE_OF_SUBJECT_IDS_SQL
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore
+from shared.kernel.store.read_scope import ReadScope
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing, find_checkpoint
 
@@ -21,6 +22,8 @@ SELECT_EVENTS_HANDLED_TWICE_SQL = """select cause, count(distinct tx) as times f
     select tx, meta::jsonb ->> 'cause' as cause from events where origin is null and meta like '%"cause"%'
   ) written group by cause having count(distinct tx) > 1 order by cause limit 1000"""
 DISABLE_TRANSACTION_TIMEOUT_SQL = "set local transaction_timeout = 0"
+SUBJECTS_PER_READ = 10
+"""The reactions of this many subjects share what they load."""
 RECHECK_ATTEMPTS = 3
 RECHECK_DELAY_SECONDS = 0.5
 
@@ -86,34 +89,37 @@ async def _list_dead_letters_as_consistency_problems(
 
 
 async def _find_missing_handler_results_by_subject(
-    node: ServiceNode, store: EventStore, subjects: Iterable[str]
+    node: ServiceNode, store: EventStore, subjects: Sequence[str]
 ) -> dict[str, list[ConsistencyProblem]]:
-    problems_by_subject = {
-        subject: await _dry_run_handlers_to_find_missing_results(node, store, subject) for subject in subjects
-    }
+    problems_by_subject = {}
+    for start in range(0, len(subjects), SUBJECTS_PER_READ):
+        chunk = subjects[start : start + SUBJECTS_PER_READ]
+        scope = ReadScope()
+        work = UnitOfWork(store, node.service, node.vault, await node.clock.now(), read_scope=scope)
+        await work.prefetch_events(chunk)
+        checkpoint = await find_checkpoint(store, node.event_handler_runner.name) or START_POSITION
+        for subject in chunk:
+            rows = sorted(scope.subjects[subject], key=lambda row: row.global_position)
+            if rows and rows[-1].global_position <= checkpoint:
+                problems_by_subject[subject] = await _dry_run_handlers_to_find_missing_results(node, work, rows)
     return {subject: wrong for subject, wrong in problems_by_subject.items() if wrong}
 
 
 async def _dry_run_handlers_to_find_missing_results(
-    node: ServiceNode, store: EventStore, subject: str
+    node: ServiceNode, reader: UnitOfWork, rows: Sequence[EventRow]
 ) -> list[ConsistencyProblem]:
     """Run the event handlers (reactions) again for one subject, such as an application, and report missing results.
 
     If a handler matches several of the subject's events, it runs only for the newest one. A handler's result depends on
     the current state of the case, so running it for older events would add nothing.
     """
-    rows = sorted(await store.read_integration_events_for_subjects([subject]), key=lambda r: r.global_position)
-    if rows and rows[-1].global_position > (
-        await find_checkpoint(store, node.event_handler_runner.name) or START_POSITION
-    ):
-        return []
     last = {node.reactions[row.type]: row for row in rows if row.type in node.reactions}
-    results = [(row, await _describe_missing_event_handler_result(node, store, row)) for row in last.values()]
+    results = [(row, await _describe_missing_event_handler_result(node, reader, row)) for row in last.values()]
     return [ConsistencyProblem("effect", str(row.id), f"{row.type}: {message}") for row, message in results if message]
 
 
-async def _describe_missing_event_handler_result(node: ServiceNode, store: EventStore, row: EventRow) -> str:
-    work = UnitOfWork(store, node.service, node.vault, await node.clock.now(), cause=row.id)
+async def _describe_missing_event_handler_result(node: ServiceNode, reader: UnitOfWork, row: EventRow) -> str:
+    work = UnitOfWork(reader.store, node.service, node.vault, reader.now, cause=row.id, read_scope=reader.read_scope)
     try:
         await node.reactions[row.type](work, row)
     except asyncpg.ReadOnlySQLTransactionError:

@@ -3,18 +3,16 @@ rows.
 """
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from shared.kernel.checks.catch_up import wait_until_subscriptions_caught_up
 from shared.kernel.checks.finding import ConsistencyProblem
+from shared.kernel.projections.full_pass import compute_chunk, split_into_chunks
 from shared.kernel.projections.projection import Projector
 
-SELECT_READ_MODEL_SUBJECT_IDS_SQL = (
-    "select distinct subject from views.{view} where subject > $1 and ($2::text is null or subject <= $2)"
-)
 SELECT_IDS_WITH_WRONG_READ_MODEL_ROWS_SQL = """\
 with fold as (select subject, to_jsonb(n) as row from jsonb_populate_recordset(null::views.{view}, $1::jsonb) n),
-  live as (select subject, to_jsonb(l) as row from views.{view} l where subject = any($2::text[]))
+  live as (select subject, to_jsonb(l) as row from views.{view} l where subject = any((select $2::text[])::text[]))
 select distinct subject from (
   (select * from fold except all select * from live) union all (select * from live except all select * from fold)
 ) differing"""
@@ -22,47 +20,60 @@ RECHECK_ATTEMPTS = 5
 RECHECK_DELAY_SECONDS = 0.2
 
 
-async def compare_read_model_with_events(
-    projector: Projector, after: str, limit: int
+async def compare_read_models_with_events(
+    group: Sequence[Projector], after: str, limit: int
 ) -> tuple[list[ConsistencyProblem], str | None]:
-    """Compare a read model with its events, for one page of subjects such as applications.
+    """Compare one of `group_by_subject_kind`'s groups with its events, for one page of subjects.
 
     Return the differences and the cursor of the next page, or None after the last page.
     """
-    pool, view = projector.store.pool, projector.projection.name
-    stored_subjects = await projector.list_event_subject_ids(after, limit)
+    pool = group[0].store.pool
+    stored_subjects = await group[0].list_event_subject_ids(after, limit)
     last = stored_subjects[-1] if len(stored_subjects) == limit else None
-    projected_subjects = {
-        r["subject"] for r in await pool.fetch(SELECT_READ_MODEL_SUBJECT_IDS_SQL.format(view=view), after, last)
-    }
-    differences = await _find_read_model_differences(projector, sorted(projected_subjects.union(stored_subjects)))
+    condition = "subject > $1 and subject <= $2" if last else "subject > $1"
+    query = " union ".join(f"select distinct subject from views.{p.projection.name} where {condition}" for p in group)
+    projected_subjects = {row["subject"] for row in await pool.fetch(query, after, *([last] if last else []))}
+    differences = await _find_differences(group, projected_subjects.union(stored_subjects))
     for _ in range(RECHECK_ATTEMPTS):
         if not differences:
             break
-        await asyncio.sleep(RECHECK_DELAY_SECONDS)  # the projection may only be catching up
-        if not await wait_until_subscriptions_caught_up(projector.store, view, projector.projection.event_filter):
-            return [ConsistencyProblem("view", view, "the subscription lags behind the event store")], None
-        differences = await _find_read_model_differences(projector, sorted(differences))
-    totals = projector.projection.totals
-    if totals and last is None and await pool.fetchval(totals.format_check_sql(view)):
-        differences["totals"] = "the totals do not match the read model's rows"
+        await asyncio.sleep(RECHECK_DELAY_SECONDS)  # the projections may only be catching up
+        differing = [p for p in group if any(view == p.projection.name for view, _ in differences)]
+        if lagging := await _report_lagging(differing):
+            return lagging, None
+        again = await _find_differences(differing, {subject for _, subject in differences})
+        differences = {place: message for place, message in again.items() if place in differences}
+    for view in () if last else (projector.projection for projector in group):
+        if view.totals and await pool.fetchval(view.totals.format_check_sql(view.name)):
+            differences[view.name, "totals"] = "the totals do not match the read model's rows"
     return [
-        ConsistencyProblem("view", f"{view}/{subject}", message) for subject, message in sorted(differences.items())
+        ConsistencyProblem("view", "/".join(place), message) for place, message in sorted(differences.items())
     ], last
 
 
-async def _find_read_model_differences(projector: Projector, subjects: Sequence[str]) -> dict[str, str]:
-    """Describe how the stored read model rows differ from recomputed ones, for each subject (such as an application).
+async def _report_lagging(projectors: Sequence[Projector]) -> list[ConsistencyProblem]:
+    have_caught_up = await asyncio.gather(
+        *(wait_until_subscriptions_caught_up(p.store, p.projection.name, p.projection.event_filter) for p in projectors)
+    )
+    return [
+        ConsistencyProblem("view", projector.projection.name, "the subscription lags behind the event store")
+        for projector, has_caught_up in zip(projectors, have_caught_up, strict=True)
+        if not has_caught_up
+    ]
+
+
+async def _find_differences(group: Sequence[Projector], subjects: Iterable[str]) -> dict[tuple[str, str], str]:
+    """Describe how the stored rows differ from recomputed ones, by read model and subject.
 
     A subject that waits for a missing event keeps its old rows. That does not count as a difference.
     """
-    json_rows, holds = await projector.read_events_and_compute_rows(subjects)
-    query = SELECT_IDS_WITH_WRONG_READ_MODEL_ROWS_SQL.format(view=projector.projection.name)
-    differing_rows = await projector.store.pool.fetch(query, f"[{','.join(json_rows)}]", list(subjects))
-    failed = {h.subject: f"the projection fails: {h.error}" for h in holds if h.error}
-    held_subjects = {h.subject for h in holds}
-    return {
-        r["subject"]: "the read model does not match its events"
-        for r in differing_rows
-        if r["subject"] not in held_subjects
-    } | failed
+    differences = {}
+    for chunk in await split_into_chunks(group[0], sorted(subjects)):
+        for projector, json_rows, holds in await compute_chunk(group, chunk):
+            view = projector.projection.name
+            query = SELECT_IDS_WITH_WRONG_READ_MODEL_ROWS_SQL.format(view=view)
+            computed = set(chunk) - {hold.subject for hold in holds}
+            for row in await projector.store.pool.fetch(query, f"[{','.join(json_rows)}]", computed):
+                differences[view, row["subject"]] = "the read model does not match its events"
+            differences |= {(view, hold.subject): f"the projection fails: {hold.error}" for hold in holds if hold.error}
+    return differences

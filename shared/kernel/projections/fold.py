@@ -9,9 +9,9 @@ import os
 import signal
 import threading
 from collections import namedtuple
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from concurrent.futures import ProcessPoolExecutor
-from typing import Any, cast
+from typing import Any
 
 from pydantic_core import to_json
 
@@ -24,7 +24,7 @@ from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDepe
 
 ESCAPED_NUL = "\\u0000"
 WORKER_GC_THRESHOLD = 500_000
-"""How many objects a read model rebuild worker allocates before it collects garbage.
+"""How many objects a worker process allocates before it collects garbage.
 
 The value is high because all objects for a chunk of events stay in use until the chunk is finished. Earlier collections
 freed nothing and took about 14% of the running time.
@@ -79,30 +79,8 @@ def start_worker_process_pool(count: int) -> ProcessPoolExecutor:
     )
 
 
-def to_picklable_events(events_by_subject: Mapping[str, Sequence[EventRow]]) -> dict[str, list[tuple[Any, ...]]]:
-    return {subject: [tuple(row) for row in rows] for subject, rows in events_by_subject.items()}
-
-
-def compute_read_model_rows_in_worker(
-    fold: EventsToRowsFunction, events_by_subject: Mapping[str, Sequence[tuple[Any, ...]]], context: Any
-) -> tuple[JsonRows, list[EventHoldBackRequest]]:
-    """Compute the read model rows of several subjects (such as applications) inside a worker process.
-
-    Return the rows as JSON, and an EventHoldBackRequest for each subject that failed.
-    """
-    json_rows: JsonRows = []
-    holds: list[EventHoldBackRequest] = []
-    for subject, rows in events_by_subject.items():
-        subject_rows, hold = compute_read_model_rows_from_events(
-            fold, subject, cast("list[EventRow]", [PicklableEventRow(*row) for row in rows]), context
-        )
-        json_rows += subject_rows
-        holds += [hold] if hold else []
-    return json_rows, holds
-
-
 def _initialize_worker(amendments: Sequence[Amendment]) -> None:
-    """Set up a worker process for read model rebuilds.
+    """Set up a worker process.
 
     The worker ignores Ctrl-C, which is meant for the parent, and exits whenever the parent exits.
     """

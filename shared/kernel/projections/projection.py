@@ -17,7 +17,6 @@ from shared.kernel.projections.fold import EventsToRowsFunction, JsonRows, compu
 from shared.kernel.projections.totals import Totals
 from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER, EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
-from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
 
 DOMAIN_EVENTS_SQL_FILTER = "subject is null"
@@ -115,19 +114,11 @@ class ProjectionInput:
 
 @dataclass(frozen=True, slots=True)
 class Projector:
-    """Maintains one read model in a service's database: reads the events, computes the rows and writes them."""
+    """Maintains one read model in a service's database: reads the events and computes the rows."""
 
     projection: Projection
     store: EventStore
     vault: KeyVault
-
-    async def write_rows(self, table: str, json_rows: JsonRows, holds: list[EventHoldBackRequest]) -> None:
-        """Insert read model rows into the table, and record the subjects (such as applications) whose rows could not be
-        computed.
-        """
-        async with self.store.pool.acquire() as connection, connection.transaction():
-            await _insert_rows(connection, table, json_rows)
-            await held_events.save_held_back_events(connection, table, holds)
 
     async def list_event_subject_ids(self, after: str, limit: int) -> list[str]:
         """Return the next page of subject ids (such as application ids) that have events in the event store, in sorted
@@ -137,15 +128,6 @@ class Projector:
             return [r["subject"] for r in await self.store.pool.fetch(SELECT_PAGE_OF_SUBJECT_IDS_SQL, after, limit)]
         rows = await self.store.pool.fetch(SELECT_STREAMS_PAGE_SQL, max(after, f"{kind}:"), limit, f"{kind};")
         return [r["subject"] for r in rows]
-
-    async def read_events_and_compute_rows(
-        self, subjects: Iterable[str]
-    ) -> tuple[JsonRows, list[EventHoldBackRequest]]:
-        """Compute the read model rows of these subjects (such as applications) from all their current events.
-
-        Return the rows as JSON, and an EventHoldBackRequest for each subject that failed.
-        """
-        return await self.compute_read_model_rows(await self.load_projection_input(subjects))
 
     async def load_projection_input(self, subjects: Iterable[str]) -> ProjectionInput:
         events_by_subject = self.keep_event_groups_relevant_to_projection(await self.load_events(subjects))
@@ -204,6 +186,22 @@ class Projector:
         return {r["subject"] for r in await self.store.pool.fetch(query, erased_ids)}
 
 
-async def _insert_rows(connection: DbConnection, table: str, json_rows: JsonRows) -> None:
+async def load_projection_contexts(
+    projectors: Sequence[Projector], events_per_projector: Iterable[EventsBySubjectId]
+) -> dict[ProjectionContextLoader, Any]:
+    """Load the extra data that projections need besides events, such as encryption keys.
+
+    Projections that share a `prepare` function share one load.
+    """
+    subjects = dict[ProjectionContextLoader, EventsBySubjectId]()
+    for projector, events_by_subject in zip(projectors, events_per_projector, strict=True):
+        subjects.setdefault(projector.projection.prepare, {}).update(events_by_subject)
+    return {
+        prepare: await projectors[0].load_projection_context(events_by_subject, prepare)
+        for prepare, events_by_subject in subjects.items()
+    }
+
+
+async def insert_rows(connection: DbConnection, table: str, json_rows: JsonRows) -> None:
     if json_rows:
         await connection.execute(INSERT_ROWS_SQL.format(table=table, rows="$1"), f"[{','.join(json_rows)}]")

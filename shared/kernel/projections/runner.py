@@ -9,17 +9,15 @@ import functools
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass, replace
-from typing import Any
 
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.commands import cache as cache_module
 from shared.kernel.projections.fold import JsonRows
 from shared.kernel.projections.projection import (
     INSERT_ROWS_SQL,
-    EventsBySubjectId,
-    ProjectionContextLoader,
     ProjectionInput,
     Projector,
+    load_projection_contexts,
 )
 from shared.kernel.projections.rebuild import ensure_read_model_built
 from shared.kernel.runtime import failpoints
@@ -207,7 +205,7 @@ async def _compute_rows_per_projection(
         )
         for p in projectors
     ]
-    contexts = await _load_projection_contexts(projectors, events_per_projector)
+    contexts = await load_projection_contexts(projectors, events_per_projector)
     changes = list[_ReadModelChange]()
     for projector, events_by_subject in zip(projectors, events_per_projector, strict=True):
         name = projector.projection.name
@@ -221,22 +219,6 @@ async def _compute_rows_per_projection(
             )
         )
     return changes
-
-
-async def _load_projection_contexts(
-    projectors: Sequence[Projector], events_per_projector: Iterable[EventsBySubjectId]
-) -> dict[ProjectionContextLoader, Any]:
-    """Load the extra data that projections need besides events, such as encryption keys.
-
-    Projections that share a `prepare` function share one load.
-    """
-    subjects = dict[ProjectionContextLoader, EventsBySubjectId]()
-    for projector, events_by_subject in zip(projectors, events_per_projector, strict=True):
-        subjects.setdefault(projector.projection.prepare, {}).update(events_by_subject)
-    return {
-        prepare: await projectors[0].load_projection_context(events_by_subject, prepare)
-        for prepare, events_by_subject in subjects.items()
-    }
 
 
 async def _commit_read_model_changes(

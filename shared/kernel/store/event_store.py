@@ -31,6 +31,7 @@ from shared.kernel.store.stream_locks import (
     lock_streams_and_check_versions,
     open_transaction_if_locks_needed,
 )
+from shared.kernel.subscriptions.duties import WorkerDuties
 from shared.telemetry.metrics import EVENT_APPEND_SECONDS_HISTOGRAM
 from shared.telemetry.spans import trace_event_store_append
 
@@ -243,6 +244,7 @@ class EventStore:
         self.commit_signal, self.pending_notifications = asyncio.Event(), set[str]()
         self.change_signals = defaultdict[str, asyncio.Event](asyncio.Event)
         self.disk_full_notified_at = float("-inf")  # by another process, on the clock of the event loop
+        self.duties = WorkerDuties(service, dsn)
         self.prefetch_hints = PrefetchHints()
         self._read_batcher = ReadBatcher(self._fetch_events_for_read_requests)
         self._poll_batcher = ReadBatcher(self._run_distinct_polls)

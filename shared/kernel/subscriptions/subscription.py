@@ -229,19 +229,24 @@ async def run_subscriptions(
     """Run several subscriptions in one loop. Events are read once for all subscriptions at the same checkpoint.
 
     A subscription that lags, for example after a rebuild, takes turns with the others until it catches up. The
-    `pacer` pauses the loop only when all have caught up.
+    `pacer` pauses the loop only when all have caught up. The loop waits while another worker has its duty.
     """
     target, wakeup, backoff = target or source, asyncio.Event(), _SubscriptionPollingState(limit, limit, pacer)
     checkpoints: dict[str, EventStorePosition] = {}  # the subscription that has waited longest comes first
     _register_subscriptions(source, target, names, event_filter)
-    with _register_wakeup_signal(_get_wakeup_signals(source, event_filter), wakeup):
+    with (
+        _register_wakeup_signal(_get_wakeup_signals(source, event_filter), wakeup),
+        target.duties.apply_for(names[0]) as duty,
+    ):
         while True:
             wakeup.clear()
             try:
-                checkpoints = checkpoints or await backoff.load_checkpoints(target, names)
-                checkpoints, is_idle, has_hidden_events = await _poll_and_process_batch(
-                    source, checkpoints, process_batch, event_filter, backoff
-                )
+                async with duty.take_turn() as has_waited:
+                    if has_waited or not checkpoints:
+                        checkpoints = await backoff.load_checkpoints(target, names)
+                    checkpoints, is_idle, has_hidden_events = await _poll_and_process_batch(
+                        source, checkpoints, process_batch, event_filter, backoff
+                    )
             except (CheckpointMovedByAnotherWorker, Conflict) as conflict:
                 checkpoints = {}
                 await backoff.on_conflict(conflict)

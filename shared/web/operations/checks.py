@@ -21,9 +21,10 @@ from shared.kernel.checks.delays import (
 from shared.kernel.checks.event_copies import StoredEventDigest, StreamVersion, read_range_of_event_digests
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.checks.reaction_effects import find_events_handled_twice, find_missing_event_handler_results
-from shared.kernel.checks.read_models import compare_read_model_with_events
+from shared.kernel.checks.read_models import compare_read_models_with_events
 from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_integrity
+from shared.kernel.projections.full_pass import group_by_subject_kind
 from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER
 from shared.pagination import Cursor, decode_cursor, encode_cursor
 from shared.refusal import NotFound
@@ -32,6 +33,8 @@ from shared.web.operations.access import OperatorOrAuditorCaller
 
 EVENTS_PER_PAGE = 5000
 EVENT_SUBJECT_IDS_PER_PAGE = 100
+FILES_CURSOR_PREFIX = "files "
+"""The checks of files and of revocation lists share a route, and both page by stream."""
 SourceServiceQueryParam = Annotated[
     str, Query(pattern="^[a-z]{1,40}$", description="The service that published the events")
 ]
@@ -130,7 +133,10 @@ async def _check_read_models(
     """Recompute the rows of each read model from its events, and compare them with the stored rows."""
     node = get_service_node(request)
     checks: list[Callable[[str, int], Awaitable[tuple[list[ConsistencyProblem], str | None]]]] = [
-        *(partial(compare_read_model_with_events, projector) for projector in node.read_model_projectors),
+        *(
+            partial(compare_read_models_with_events, group)
+            for group in group_by_subject_kind(node.read_model_projectors)
+        ),
         *(model.check for model in node.sequential_read_models.values()),
     ]
     check_index, after = decode_cursor(cursor, tuple[int, str]) if cursor else (0, "")
@@ -148,9 +154,11 @@ async def _check_signed_documents(
     node, after = get_service_node(request), decode_cursor(cursor, tuple[str])[0] if cursor else ""
     problems: list[ConsistencyProblem] = []
     if not after.startswith(revocation_list_archive.SIGNED_TEXT_STREAM_PREFIX):
-        problems, last = await find_documents_with_missing_file(node.store, node.vault, after, EVENTS_PER_PAGE)
+        problems, last = await find_documents_with_missing_file(
+            node.store, node.vault, after.removeprefix(FILES_CURSOR_PREFIX), EVENTS_PER_PAGE
+        )
         if last:
-            return _build_check_results_page(problems, encode_cursor(last))
+            return _build_check_results_page(problems, encode_cursor(FILES_CURSOR_PREFIX + last))
         after = ""
     unconfirmed, last = await revocation_list_archive.find_signatures_with_lost_revocation_list(
         node.store.pool, node.vault, after

@@ -12,9 +12,9 @@ from services.intake.cases.conversation.refusals import TooManyUnansweredMessage
 from shared.contracts.personal import Personal
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
-from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from shared.kernel.store.documents import delete_document
 from tests.intake.intake_client import IIN, MONDAY, OTHER_IIN, IntakeClient, applicant_body, package_body
+from tests.support.missing_files import list_missing_files
 from tests.support.waiting import eventually
 
 CARD, NEW_CARD = make_sample_scan_pdf("an identity card"), make_sample_scan_pdf("a sharper identity card")
@@ -138,7 +138,7 @@ async def test_removed_scan_is_gone_and_its_file_is_deleted_with_its_last_use(co
     assert (await second.post(f"{scan}/removal", REASON)).is_success
     await wait_for_reactions(counter)
     assert not await second.is_file_stored()
-    assert await find_documents_with_missing_file(counter.node.store, counter.node.vault, "", 10) == ([], None)
+    assert await list_missing_files(counter.node.store, counter.node.vault) == []
 
     await counter.upload(CARD)
     again = {"documents": [{"code": "identity", "digest": second.digest}]}
@@ -184,13 +184,13 @@ async def test_file_of_a_message_is_verified_until_it_is_removed(counter: Intake
     assert (await case.get(f"/documents/{case.digest}")).content == NEW_CARD
     assert case.digest in (await counter.get(f"{case.url}/papers", Role.EXECUTOR, scope="file")).text
 
-    verify = partial(find_documents_with_missing_file, counter.node.store, counter.node.vault, "", 10)
+    verify = partial(list_missing_files, counter.node.store, counter.node.vault)
     await delete_document(counter.node.store.pool, case.account, case.digest)
     assert f"conversation:{case.id}" in str(await verify())
     await counter.upload(NEW_CARD)
     assert (await case.post(f"/documents/{case.digest}/removal", REASON)).is_success
     await wait_for_reactions(counter)
     assert not await case.is_file_stored()
-    assert await verify() == ([], None)
+    assert await verify() == []
     [message] = (await case.get("/messages")).json()["items"]
     assert (message["scans"], message["removed_scans"]) == ([], 1)

@@ -6,11 +6,11 @@ from typing import Any
 
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
-from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.cases.sample_requests import INNOVATION_PROCEDURE
 from tests.intake.intake_client import OTHER_IIN, IntakeClient, package_body
 from tests.intake.online_applicant import OnlineApplicant
+from tests.support.missing_files import list_missing_files
 
 PAGES = [make_sample_scan_pdf(f"page {number}") for number in range(21)]
 
@@ -102,7 +102,7 @@ async def test_consistency_check_reports_a_lost_further_file(counter: IntakeClie
     front, back = await upload_pages(counter, 2)
     application = await counter.register_application(documents=build_package({"digest": front, "more_digests": [back]}))
     node = counter.node
-    assert await find_documents_with_missing_file(node.store, node.vault, "", 10) == ([], None)
+    assert await list_missing_files(node.store, node.vault) == []
     await node.store.pool.execute("delete from documents where digest = $1", back)
-    [problem], _ = await find_documents_with_missing_file(node.store, node.vault, "", 10)
+    [problem] = await list_missing_files(node.store, node.vault)
     assert f"application:{application}" in str(problem)

@@ -168,7 +168,7 @@ async def assert_read_models_hold_nothing(installation: Installation, subject: s
     for node in (installation.system.nodes[service] for service in CASE_SERVICES):
         assert not [held for held in await list_dead_letter_events(node.store) if held.subject == subject]
         for projector in node.read_model_projectors:
-            rows, holds = await projector.read_events_and_compute_rows([subject])
+            rows, holds = await projector.compute_read_model_rows(await projector.load_projection_input([subject]))
             assert (holds, secrets.findall("".join(rows))) == ([], []), projector.projection.name
 
 

@@ -27,12 +27,12 @@ from shared.telemetry.log import log_failure
 
 TRY_DELIVERY_LOCK_SQL = "select pg_try_advisory_lock(7162020)"
 LOCK_RETRY_SECONDS = 1.0
-LOCK_CONNECTION_IDLE_TIMEOUT = "30s"
+LOCK_CONNECTION_IDLE_TIMEOUT = "8s"
 """How long the connection that holds the delivery lock may be idle before PostgreSQL closes it.
 
 This releases the lock of a worker that hangs or has lost its network connection.
 """
-HEARTBEAT_SECONDS = 10.0
+HEARTBEAT_SECONDS = 2.0
 MIN_SECONDS_BETWEEN_PROGRESS_SAVES = 1.0
 """Delivery progress is saved at most this often. After a crash, the events confirmed since the last save are sent again."""
 FINAL_PROGRESS_SAVE_TIMEOUT_SECONDS = 2.0

@@ -5,7 +5,6 @@ including those after the current batch. So while the feed catches up with old c
 """
 
 import asyncio
-import os
 from collections.abc import Iterable, Mapping, Sequence
 from concurrent.futures import ProcessPoolExecutor
 
@@ -23,6 +22,7 @@ from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.people import PeopleListed
 from shared.kernel.commands.cache import BYPASS_CACHE
 from shared.kernel.projections.fold import start_worker_process_pool
+from shared.kernel.runtime.cores import count_usable_cores
 from shared.kernel.sequential_read_model import trace_recent_events
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore, EventStorePosition
 from shared.kernel.store.read_sql import READ_EVENTS_BY_SUBJECT_SQL, SELECT_EVENTS_SQL
@@ -108,7 +108,7 @@ class FeedBuilder:
     ) -> list[FeedRowsResult]:
         if self._subjects_computed_while_behind < MIN_SUBJECTS_FOR_WORKER_PROCESSES:
             return await compute_feed_rows_in_this_process(tasks, context)
-        cores = len(os.sched_getaffinity(0))
+        cores = count_usable_cores()
         self._workers = self._workers or start_worker_process_pool(cores)
         picklable = [task._replace(rows=[tuple(row) for row in task.rows]) for task in tasks]  # type: ignore[misc]
         futures = [

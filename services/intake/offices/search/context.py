@@ -5,7 +5,6 @@ The projections share this loader, so each case is built from its events only on
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import cast
 from uuid import UUID
 
 from pydantic_core import from_json
@@ -16,7 +15,6 @@ from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.intake import AnyRegistered
 from shared.contracts.people import PeopleGranted, PeopleProposed, part_of
-from shared.kernel.projections.fold import PicklableEventRow
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
@@ -75,15 +73,12 @@ async def _count_people_granted_by_lists(store: EventStore, rows: Sequence[Event
 
 
 async def _load_events_of_replaced_cases(store: EventStore, rows: Sequence[EventRow]) -> dict[str, list[EventRow]]:
-    """Load the events of the earlier cases that the cases in `rows` replace.
-
-    The result can be pickled, because a rebuild of the read model sends it to a worker process.
-    """
+    """Load the events of the earlier cases that the cases in `rows` replace."""
     registrations = (from_json(row.data) for row in rows if row.type == AnyRegistered.name())
     subjects = {earlier["application"] for data in registrations for earlier in data.get("predecessors", ())}
     events: dict[str, list[EventRow]] = {subject: [] for subject in subjects}
     for row in await store.read_integration_events_for_subjects(subjects) if subjects else ():
-        events[row.subject or ""].append(cast("EventRow", PicklableEventRow(*row)))
+        events[row.subject or ""].append(row)
     return events
 
 
