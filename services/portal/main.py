@@ -8,7 +8,7 @@ from starlette.applications import Starlette
 from starlette.convertors import register_url_convertor
 from starlette.exceptions import HTTPException
 from starlette.middleware import Middleware
-from starlette.requests import Request
+from starlette.requests import ClientDisconnect, Request
 from starlette.responses import Response
 from starlette.routing import Route
 
@@ -65,6 +65,7 @@ from services.portal.text_cipher import TextCipher
 from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalRequestContext
 from services.portal.waiting import stop_waiting_indicator
 from shared.identity.source_address import SourceAddressMiddleware
+from shared.web.upload_memory import UploadMemory
 
 PAGE_PATHS_WITH_COMMAND_FORMS = (
     "/services/{act}/{procedure}",
@@ -171,6 +172,7 @@ def create_portal_app(
     portal.state.http, portal.state.seal, portal.state.encrypted = http, FormSigner(secret), encrypted
     portal.state.trace_viewer, portal.state.cipher = trace_viewer, TextCipher(secret)
     portal.state.diagrams = {}
+    portal.state.upload_memory = UploadMemory()
     portal.add_middleware(SourceAddressMiddleware, key=secret)
     return portal
 
@@ -202,6 +204,8 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> C
             response = visit.render_page(
                 "problem.html", refused.status_code, problem=visit.build_portal_error("not-read")
             )
+        except ClientDisconnect:
+            response = visit.render_page("problem.html", 408, problem=visit.build_portal_error("not-read"))
         except ForgedForm:
             response = visit.render_page("problem.html", 403, problem=visit.build_portal_error("not-from-here"))
         finally:
@@ -210,7 +214,11 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> C
         visit.apply_cookies(response)
         return response
 
-    return handle_page_request
+    async def handle_with_metered_upload(request: Request) -> Response:
+        with request.app.state.upload_memory.meter(request.receive, limit.max_bytes) as receive:
+            return await handle_page_request(Request(request.scope, receive))
+
+    return handle_with_metered_upload
 
 
 async def _serve_page(visit: PortalRequestContext, page: PageHandler, limit: FormSizeLimit) -> Response:

@@ -4,9 +4,11 @@ A JSON route's size limit follows from its request model. An upload route declar
 `declare_upload_size_limit`.
 """
 
+import asyncio
 import json
 import re
 from collections.abc import Mapping
+from contextlib import nullcontext
 from dataclasses import dataclass
 from functools import cache, cached_property
 from math import ceil
@@ -32,6 +34,7 @@ from shared.web.body_bounds import (
 from shared.web.fastapi_internals import find_request_body, iter_dependencies
 from shared.web.field_errors import describe_refusal_as_field_error, translate_validation_errors
 from shared.web.problem import MAX_REPORTED_FIELD_ERRORS, build_problem_response
+from shared.web.upload_memory import SMALL_BODY_BYTES, UploadMemory
 
 BYTES_PER_KILOBYTE = 1000
 BYTES_PER_MEGABYTE = 1_000_000
@@ -46,6 +49,8 @@ MAX_OVERSIZED_BODY_BYTES_TO_DRAIN = 200 * BYTES_PER_MEGABYTE
 
 A client that is still sending would not see the error.
 """
+MAX_LARGE_BODIES_IN_ROUTES = 3
+"""Parsing, checking, encrypting and storing a file takes about seven times its size."""
 OPENAPI_MAX_BODY_BYTES_KEY = "x-max-body-bytes"
 """The field of an OpenAPI operation that states its size limit."""
 _AMBIGUOUS_JSON_NUMBER_PATTERN = re.compile(rb"\.[0-9]{2}0\s*[,}\]]")
@@ -115,6 +120,8 @@ class BodyLimitMiddleware:
 
     def __init__(self, app: ASGIApp, api: FastAPI) -> None:
         self.app, self.api = app, api
+        self.upload_memory = UploadMemory()
+        self.large_bodies = asyncio.Semaphore(MAX_LARGE_BODIES_IN_ROUTES)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
@@ -123,13 +130,21 @@ class BodyLimitMiddleware:
         rules = self._find_body_limits_for_request(scope)
         is_anonymous = rules is not None and rules.requires_login and find_token_error(request) is not None
         max_bytes = rules.max_bytes if rules else DEFAULT_MAX_BODY_BYTES
+        max_kept_bytes = 0 if is_anonymous else _add_multipart_overhead_to_size_limit(request, max_bytes)
+        with self.upload_memory.meter(receive, max_kept_bytes) as metered:
+            await self._serve(Request(scope, metered), send, rules, max_kept_bytes)
+        return None
+
+    async def _serve(
+        self, request: Request, send: Send, rules: RouteRequestBodyLimits | None, max_kept_bytes: int
+    ) -> None:
+        scope, receive = request.scope, request.receive
         try:
-            body = await _read_request_body(
-                receive, 0 if is_anonymous else _add_multipart_overhead_to_size_limit(request, max_bytes)
-            )
+            body = await _read_request_body(receive, max_kept_bytes)
         except ClientDisconnect:
             return None
-        if body is None and not is_anonymous:
+        if body is None and max_kept_bytes:
+            max_bytes = rules.max_bytes if rules else DEFAULT_MAX_BODY_BYTES
             too_large = RequestBodyTooLarge(megabytes=f"{max_bytes / BYTES_PER_MEGABYTE:g}")
             refusal: Response | None = build_problem_response(scope, too_large, headers={"Connection": "close"})
         else:
@@ -144,7 +159,8 @@ class BodyLimitMiddleware:
         state = scope.setdefault("state", {})
         state["body"] = _quote_ambiguous_numbers(body) if body and rules and rules.json_bounds else body or b""
         del body
-        return await self.app(scope, _build_asgi_receive_replaying_body(state, receive), send)
+        async with self.large_bodies if len(state["body"]) > SMALL_BODY_BYTES else nullcontext():
+            return await self.app(scope, _build_asgi_receive_replaying_body(state, receive), send)
 
     def _find_body_limits_for_request(self, scope: Scope) -> RouteRequestBodyLimits | None:
         """Return the rules of the route that will handle the request. GET routes parse no body, so they have none."""

@@ -1,0 +1,42 @@
+"""Uploads in progress share a bounded amount of memory."""
+
+import asyncio
+
+import pytest
+
+from shared.web import upload_memory
+from shared.web.upload_memory import UploadMemory
+
+MEGABYTE = bytes(1_000_000)
+
+
+async def upload(memory: UploadMemory, megabytes: int, *, falls_silent: bool = False) -> int | None:
+    """Return the most megabytes that all uploads held meanwhile, or None if this one was dropped."""
+    left = megabytes
+
+    async def send_part():
+        nonlocal left
+        await asyncio.sleep(0 if left else 3600)
+        left -= 1
+        return {"type": "http.request", "body": MEGABYTE, "more_body": falls_silent or left > 0}
+
+    peak = 0
+    with memory.meter(send_part, 20 * len(MEGABYTE)) as receive:
+        while (message := await receive()).get("more_body"):
+            peak = max(peak, memory.held_bytes // len(MEGABYTE))
+    return peak if "body" in message else None
+
+
+async def test_many_uploads_all_finish_within_the_bound() -> None:
+    memory = UploadMemory(30 * len(MEGABYTE))
+    peaks = await asyncio.gather(*(upload(memory, 20) for _ in range(10)))
+    assert max(peaks) <= 30 + 20 + 10, "the bound, one whole upload, and a part of each"
+    assert memory.held_bytes == 0
+
+
+async def test_silent_sender_does_not_keep_the_others_waiting(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(upload_memory, "MAX_SILENCE_SECONDS", 0.2)
+    memory = UploadMemory(len(MEGABYTE))
+    silent, other = await asyncio.gather(upload(memory, 5, falls_silent=True), upload(memory, 5))
+    assert silent is None
+    assert other
