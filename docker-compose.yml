@@ -28,7 +28,7 @@ x-ours: &ours
     interval: 10s
     timeout: 5s
     retries: 3
-  deploy: {resources: {limits: {cpus: "1", memory: 512M}}}
+  deploy: {resources: {limits: {cpus: "1", memory: 1G}}}
 
 x-once: &once
   <<: *ours
@@ -72,6 +72,7 @@ x-surroundings: &surroundings
   OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: ${OTEL_EXPORTER_OTLP_TRACES_ENDPOINT:-}
   OTEL_EXPORTER_OTLP_HEADERS: ${OTEL_EXPORTER_OTLP_HEADERS:-}
   OTEL_RESOURCE_ATTRIBUTES: ${OTEL_RESOURCE_ATTRIBUTES:-}
+  OTEL_SDK_DISABLED: ${OTEL_SDK_DISABLED:-false}
   OTEL_TRACES_SAMPLER: ${OTEL_TRACES_SAMPLER:-parentbased_always_on}
   OTEL_TRACES_SAMPLER_ARG: ${OTEL_TRACES_SAMPLER_ARG:-1}
   TRACE_STORE_HOURS: ${TRACE_STORE_HOURS:-168}

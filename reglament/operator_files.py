@@ -6,8 +6,8 @@ A mistake in one of them then stops startup, instead of failing a request later.
 import typer
 
 from deploy.kafka.agencies import load_agencies
-from services.commission.benefits.recipient_list.banks import load_bank_directory
 from shared.calendar.rules import load_all_calendar_rules
+from shared.case.money.banks import load_bank_directory
 from shared.documents.requisites import read_party_details_from_operator_file
 from shared.operator_files import RegulationFileFault
 from shared.procedure.editions import load_all_editions, run_loaders_and_collect_errors

@@ -1,5 +1,7 @@
 """Registry of the services and their ASGI apps, shared by the single-process and distributed modes."""
 
+from importlib import import_module
+from types import ModuleType
 from typing import TYPE_CHECKING, Protocol
 
 import httpx
@@ -9,12 +11,6 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 from deploy.kafka.agencies import find_event_types_published_unencrypted
 from reglament.operator_files import validate_operator_files
-from services.commission import main as commission
-from services.expertise import main as expertise
-from services.intake import main as intake
-from services.notification import main as notification
-from services.portal import main as portal
-from services.scoring import main as scoring
 from shared.address import is_public_address_https
 from shared.calendar.clock import Clock
 from shared.eds.notary import SignatureVerifier
@@ -30,14 +26,6 @@ from shared.web.request_context import RequestContextMiddleware
 if TYPE_CHECKING:
     from reglament.demo.attachment import DemoAttachment
 
-NODE_BUILDER_BY_SERVICE = {
-    "intake": intake.build,
-    "expertise": expertise.build,
-    "commission": commission.build,
-    "notification": notification.build,
-    "scoring": scoring.build,
-}
-
 
 class TokenSigningKeys(Protocol):
     """Keys with which the APIs verify and issue tokens. Only the intake service reads the private key."""
@@ -50,6 +38,11 @@ class TokenSigningKeys(Protocol):
 
     @property
     def secret(self) -> bytes: ...
+
+
+def import_service(name: str) -> ModuleType:
+    """Return the main module of a service or of the portal. A process imports only its own, to save memory."""
+    return import_module(f"services.{name}.main")
 
 
 def load_demo(clock: Clock, secret: bytes) -> "DemoAttachment | None":
@@ -70,7 +63,7 @@ def build_signature_verifier(node: ServiceNode, secret: bytes) -> SignatureVerif
 def build_service_node(service: str, store: EventStore, vault: KeyVault, clock: Clock, secret: bytes) -> ServiceNode:
     """Build a service's node for this installation, whose `secret` seals documents. Raises InvalidRegulation."""
     validate_operator_files()
-    node = NODE_BUILDER_BY_SERVICE[service](store, vault, clock)
+    node: ServiceNode = import_service(service).build(store, vault, clock)
     node.unencrypted_events = find_event_types_published_unencrypted()
     node.document_secret = secret
     if service == "intake" and (demo := load_demo(clock, secret)):
@@ -91,17 +84,27 @@ def build_service_apps(
 def _create_apps(node: ServiceNode, keys: TokenSigningKeys) -> dict[str, FastAPI]:
     match node.service.name:
         case "intake":
+            from services.intake import main as intake
+
             return {
                 "/api/intake/v1": intake.app(node, keys.private_key, keys.secret),
                 "/api/agencies/v1": intake.create_agencies_app(node, keys.private_key, keys.secret),
             }
         case "expertise":
+            from services.expertise import main as expertise
+
             return {"/api/expertise/v1": expertise.app(node, keys.public_key, keys.secret)}
         case "commission":
+            from services.commission import main as commission
+
             return {"/api/commission/v1": commission.app(node, keys.public_key, keys.secret)}
         case "scoring":
+            from services.scoring import main as scoring
+
             return {"/api/scoring/v1": scoring.app(node, keys.public_key, keys.secret)}
         case "notification":
+            from services.notification import main as notification
+
             return {
                 "/api/notification/v1": notification.create_notification_app(node, keys.public_key, keys.secret),
                 "/api/cabinet/v1": notification.create_applicant_account_api_app(node, keys.public_key, keys.secret),
@@ -112,6 +115,8 @@ def _create_apps(node: ServiceNode, keys: TokenSigningKeys) -> dict[str, FastAPI
 
 def build_portal_app(http: httpx.AsyncClient, secret: str) -> ASGIApp:
     """Build the portal's app, with the same request logging and metrics as a service. `http` calls the public APIs."""
+    from services.portal import main as portal
+
     instrumented = RequestContextMiddleware(
         portal.create_portal_app(http, secret.encode(), is_public_address_https(), get_trace_viewer_url())
     )

@@ -1,4 +1,4 @@
-"""Everything that a demo adds to the processes of an installation."""
+"""Everything that a demo adds to the processes of an installation. What only one process needs is imported there."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -6,13 +6,10 @@ from dataclasses import dataclass
 from fastapi import APIRouter, Depends, FastAPI, WebSocket
 
 from reglament.demo import ncalayer
-from reglament.demo.api import build_demo_router
 from reglament.demo.certificate_authority import DemoCertificateAuthority
 from reglament.demo.clock_reservation import ReserveDemoClock
-from reglament.demo.demonstration import DemoSession
 from reglament.demo.filling.jobs import FillingJobs
 from reglament.demo.legal_clock import DemoClockTime
-from reglament.demo.register import add_simulated_state_register, when_question_is_asked_then_answer_as_demo_register
 from shared.contracts.questions import QuestionAsked
 from shared.identity.roles import Role
 from shared.kernel.node import ServiceNode
@@ -30,12 +27,16 @@ class DemoAttachment:
         return DemoCertificateAuthority(self.secret, self.clock)
 
     def add_reactions(self, intake: ServiceNode) -> None:
+        from reglament.demo.register import when_question_is_asked_then_answer_as_demo_register
+
         intake.reactions = {
             **intake.reactions,
             QuestionAsked.name(): when_question_is_asked_then_answer_as_demo_register,
         }
 
     async def add_agencies(self, intake: ServiceNode) -> None:
+        from reglament.demo.register import add_simulated_state_register
+
         await add_simulated_state_register(intake)
 
     def add_routes(self, app: FastAPI, prefix: str, get_operator_token: Callable[[], str] | None) -> None:
@@ -43,6 +44,9 @@ class DemoAttachment:
         app.include_router(_build_clock_router(prefix, self.clock, jobs))
         app.include_router(_build_demo_signing_router(prefix, self.build_authority()))
         if get_operator_token:
+            from reglament.demo.api import build_demo_router
+            from reglament.demo.demonstration import DemoSession
+
             app.include_router(build_demo_router(prefix, DemoSession(get_operator_token, self.clock, jobs)))
 
 

@@ -37,10 +37,6 @@ from reglament.storage.home import WrongInstallationKind
 from reglament.storage.installation_kind import REAL_STARTED_AS_DEMO, require_stored_kind
 from reglament.storage.passwords import DEMO_OPERATOR_TOKEN_FILE, POSTGRES_SERVICE_ROLES
 from reglament.storage.pending_restore import PENDING_RESTORE_FILE, PENDING_RESTORE_MESSAGE
-from services.intake.agencies.delivery.kafka import KafkaTransport
-from services.intake.main import begin
-from services.notification.settings import check_mail_settings, check_sms_settings
-from services.portal.http_client import create_http_client
 from shared.address import bracket_ipv6_address
 from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import SERVICES, topics_read_by
@@ -151,6 +147,8 @@ async def run_worker(service: str, settings: Settings) -> None:
     projections.
     """
     if service == "notification":
+        from services.notification.settings import check_mail_settings, check_sms_settings
+
         check_mail_settings()
         if not settings.demo:
             check_sms_settings()
@@ -164,6 +162,9 @@ async def run_worker(service: str, settings: Settings) -> None:
             )
         await node.start(shares_duties=True)
         if service == "intake":
+            from services.intake.agencies.delivery.kafka import KafkaTransport
+            from services.intake.main import begin
+
             notary = build_signature_verifier(node, settings.secret)
             await begin(node, settings.secret, notary, KafkaTransport(cluster))
             if demo := load_demo(node.clock, settings.secret):
@@ -195,6 +196,8 @@ async def run_gateway(settings: Settings) -> None:
 
 async def run_portal(settings: Settings) -> None:
     """Serve the portal's pages. The portal calls the APIs through the gateway, like any other client."""
+    from services.portal.http_client import create_http_client
+
     async with create_http_client(settings.portal_interface) as http:
         answering = build_portal_app(http, settings.load_key("portal-secret", str))
         await _serve_http(

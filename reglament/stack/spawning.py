@@ -23,6 +23,7 @@ from reglament.interpreter import tune_interpreter_after_startup
 from reglament.stack.compose import ComposeService
 from reglament.stack.secret_files import copy_selected_secrets
 from reglament.storage.passwords import SECRETS_FOLDER
+from shared.contracts.topics import SERVICES
 from shared.telemetry.log import log_to_file
 
 _PRCTL_SET_PROCESS_NAME = 15
@@ -47,16 +48,18 @@ class ForkedProcess:
             os.kill(self.pid, number)
 
 
-def _import_service_code(demonstration: bool) -> None:
-    importlib.import_module("reglament.distributed.processes")
+def import_service_code(demonstration: bool) -> None:
+    modules = ["reglament.distributed.processes", *(f"services.{name}.main" for name in (*SERVICES, "portal"))]
     if demonstration:
-        importlib.import_module("reglament.demo.attachment")
+        modules += ("reglament.demo.attachment", "reglament.demo.api", "reglament.demo.register")
+    for module in modules:
+        importlib.import_module(module)
 
 
 @contextlib.contextmanager
 def preload_service_code(demonstration: bool) -> Iterator[None]:
     """Import the code of all services in a background thread while the `with` block runs."""
-    thread = threading.Thread(target=_import_service_code, args=(demonstration,))
+    thread = threading.Thread(target=import_service_code, args=(demonstration,))
     thread.start()
     try:
         yield

@@ -4,6 +4,10 @@ from enum import StrEnum
 
 from pydantic import BaseModel, ConfigDict
 
+AGENCIES_API_PREFIX = "/api/agencies/v1"
+TOKEN_PATH = f"{AGENCIES_API_PREFIX}/token"
+TOKEN_EXCHANGE_GRANT_TYPE = "urn:ietf:params:oauth:grant-type:token-exchange"  # noqa: S105 - not a token
+
 
 class AgencyRight(StrEnum):
     """A permission that an outside agency can have. The values are stored, so never change one."""

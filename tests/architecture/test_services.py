@@ -8,18 +8,19 @@ import pytest
 from fastapi import FastAPI
 from fastapi.routing import iter_route_contexts
 
+from reglament.service_apps import import_service
 from shared.kernel.commands.unit_of_work import ServiceDefinition
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import DisabledKeyVault
 from shared.web.access import find_routes_without_access_rule
 from shared.web.idempotency import find_routes_without_idempotency_key
 from tests.architecture.sources import list_services, list_sources
-from tests.support.service_apps import APPS, import_main
+from tests.support.service_apps import APPS
 from tests.support.stores import FixedClock
 
 
 def service_definition(service: str) -> ServiceDefinition:
-    [definition] = [value for value in vars(import_main(service)).values() if isinstance(value, ServiceDefinition)]
+    [definition] = [value for value in vars(import_service(service)).values() if isinstance(value, ServiceDefinition)]
     return definition
 
 
@@ -40,7 +41,7 @@ class TestServiceDefinition:
 
     def test_projection_functions_can_be_pickled(self, service: str) -> None:
         """A rebuild sends them to worker processes."""
-        node = import_main(service).build(
+        node = import_service(service).build(
             EventStore(service, "postgresql:///nowhere"), DisabledKeyVault(), FixedClock()
         )
         assert [view.name for view in node.projections if pickle.loads(pickle.dumps(view.fold)) is not view.fold] == []

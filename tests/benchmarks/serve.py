@@ -23,7 +23,7 @@ from reglament.gateway.router import PrefixRouter
 from reglament.http_server import bind_socket, serve_app
 from reglament.interpreter import tune_interpreter_after_startup
 from reglament.process_app import build_health_and_demo_app
-from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
+from reglament.service_apps import build_service_apps, import_service
 from reglament.storage import stores
 from reglament.storage.home import InstallationHome
 from services.intake.agencies.feed.subscription import get_agency_feed
@@ -86,7 +86,7 @@ async def _open_node(service: str, postgres: EmbeddedPostgres) -> AsyncIterator[
         await stores.open_event_store(postgres, service),
         await stores.open_encryption_key_vault(postgres, service),
     )
-    node = NODE_BUILDER_BY_SERVICE[service](store, vault, SystemClock())
+    node = import_service(service).build(store, vault, SystemClock())
     yield node
     await node.stop()
 

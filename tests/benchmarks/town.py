@@ -19,7 +19,7 @@ from reglament.demo.people import DEMO_OFFICIALS
 from reglament.examples.format import ExampleCase
 from reglament.examples.loading import load_example_case
 from reglament.gateway.router import PrefixRouter
-from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
+from reglament.service_apps import build_service_apps, import_service
 from reglament.storage import stores
 from reglament.storage.home import InstallationHome
 from services.intake.main import publish_editions
@@ -116,7 +116,7 @@ async def town(postgres: EmbeddedPostgres) -> AsyncIterator[InProcessSystem]:
     await stores.prepare_databases(postgres, demonstration=False)
     vaults = {service: await stores.open_encryption_key_vault(postgres, service) for service in SERVICES}
     logs = {service: await stores.open_event_store(postgres, service) for service in SERVICES}
-    nodes = {service: NODE_BUILDER_BY_SERVICE[service](logs[service], vaults[service], hands) for service in SERVICES}
+    nodes = {service: import_service(service).build(logs[service], vaults[service], hands) for service in SERVICES}
     _add_copy_loops(nodes, DeadLetterCipher(keys.secret))
     for node in nodes.values():
         await node.start()

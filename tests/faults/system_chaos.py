@@ -19,7 +19,7 @@ from deploy.postgres.provision import PostgresCluster
 from reglament.client.client import Client
 from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
-from reglament.service_apps import NODE_BUILDER_BY_SERVICE
+from reglament.service_apps import import_service
 from reglament.storage import stores
 from reglament.storage.home import InstallationHome
 from shared.calendar.clock import SystemClock
@@ -123,7 +123,7 @@ async def open_nodes(cluster: PostgresCluster) -> AsyncIterator[dict[str, Servic
     """Build the services on an installation's databases, without starting them."""
     event_stores = {s: await stores.open_event_store(cluster, s) for s in SERVICES}
     vaults = {s: await stores.open_encryption_key_vault(cluster, s) for s in SERVICES}
-    yield {s: NODE_BUILDER_BY_SERVICE[s](event_stores[s], vaults[s], SystemClock()) for s in SERVICES}
+    yield {s: import_service(s).build(event_stores[s], vaults[s], SystemClock()) for s in SERVICES}
     for service in SERVICES:
         await event_stores[service].close()
         await vaults[service].close()

@@ -13,7 +13,7 @@ from typing import Any
 from pydantic import BaseModel
 from pydantic.json_schema import models_json_schema
 
-from reglament.service_apps import NODE_BUILDER_BY_SERVICE
+from reglament.service_apps import import_service
 from shared.calendar.clock import SystemClock
 from shared.contracts.topics import OWNED
 from shared.kernel.store.event_store import EventStore
@@ -28,9 +28,11 @@ def all_event_classes() -> dict[str, type[BaseModel]]:
     """Return the domain and integration event classes of every service, by stored name and version."""
     by_name: dict[str, type[BaseModel]] = {}
     for service, public in OWNED.items():
-        events = NODE_BUILDER_BY_SERVICE[service](
-            EventStore(service, ""), DisabledKeyVault(), SystemClock()
-        ).service.event_registry
+        events = (
+            import_service(service)
+            .build(EventStore(service, ""), DisabledKeyVault(), SystemClock())
+            .service.event_registry
+        )
         by_name |= {f"{service} {name} v{cls.class_version}": cls for name, cls in events.classes.items()}
         by_name |= {f"{service} {cls.name()} v{cls.version}": cls for cls in public}
     return by_name

@@ -113,7 +113,7 @@ def get_description(api: str) -> ApiDescription:
     """Return the current description of an API, such as `cabinet`. Building it needs no database. Do not modify it."""
     # Every test run loads this module, and importing all services takes seconds.
     from reglament.process_app import build_health_and_demo_app
-    from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
+    from reglament.service_apps import build_service_apps, import_service
     from reglament.storage.home import InstallationHome
     from shared.calendar.clock import SystemClock
     from shared.kernel.runtime.demonstration_clock import DemonstrationClock
@@ -122,7 +122,7 @@ def get_description(api: str) -> ApiDescription:
     from tests.support.apis import borrow_routes
 
     service = SERVICE_BY_API[api]
-    node = NODE_BUILDER_BY_SERVICE[service](EventStore(service, ""), DisabledKeyVault(), SystemClock())
+    node = import_service(service).build(EventStore(service, ""), DisabledKeyVault(), SystemClock())
     with TemporaryDirectory() as folder:
         home = InstallationHome.open(Path(folder))
         app: Any = (

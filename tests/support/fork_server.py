@@ -101,13 +101,14 @@ def exit_without_unloading(code: int) -> NoReturn:
 
 def analyse_routes_once() -> None:
     """Make the APIs of all forked processes borrow routes that are already analysed."""
+    from reglament.service_apps import import_service
     from tests.support.apis import build_with_borrowed_routes
-    from tests.support.service_apps import APPS, import_main
+    from tests.support.service_apps import APPS
 
     for name, api in APPS:
         list(iter_route_contexts(api.routes))
         service, _, builder = name.partition(".")
-        module = import_main(service)
+        module = import_service(service)
         setattr(module, builder, partial(build_with_borrowed_routes, getattr(module, builder)))
 
 

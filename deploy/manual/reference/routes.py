@@ -9,9 +9,10 @@ from fastapi import FastAPI
 from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
 
 from deploy.manual.reference.markup import escape_text
-from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
+from reglament.service_apps import build_service_apps, import_service
 from reglament.storage.home import InstallationHome
 from shared.calendar.clock import SystemClock
+from shared.contracts.topics import SERVICES
 from shared.identity.roles import ACCOUNT_ROLES, Role
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import DisabledKeyVault
@@ -34,8 +35,8 @@ def _build_apps() -> Iterator[tuple[str, FastAPI]]:
     """Yield each API with its prefix. The apps are never started, so they need no database."""
     with TemporaryDirectory() as folder:
         keys = InstallationHome.open(Path(folder))
-        for service, build_node in NODE_BUILDER_BY_SERVICE.items():
-            node = build_node(EventStore(service, ""), DisabledKeyVault(), SystemClock())
+        for service in SERVICES:
+            node = import_service(service).build(EventStore(service, ""), DisabledKeyVault(), SystemClock())
             for prefix, app in build_service_apps(node, keys).items():
                 assert isinstance(app, FastAPI)
                 yield prefix, app

@@ -4,10 +4,10 @@ from functools import cache
 
 from fastapi import FastAPI
 
-from services.intake.agencies.agency.token_api import TOKEN_PATH
 from shared.contracts.agency_events import CLOUD_EVENT_MEDIA_TYPE, EVENT_DATA_CLASSES
 from shared.contracts.agency_events_asyncapi import WEBHOOK_DESCRIPTION, build_event_schema
 from shared.contracts.open_schemas import Schema
+from shared.identity.agencies import TOKEN_PATH
 from shared.web.openapi_responses import SCHEMA_REF_PREFIX
 
 OAUTH_SCHEME = {

@@ -22,7 +22,7 @@ from starlette.responses import StreamingResponse
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import get_paid_in_cash_label
 from services.commission.benefits.entitlement.skipped_payments import is_bound_for_replaced_account
-from services.commission.benefits.recipient_list.banks import (
+from shared.case.money.banks import (
     Bank,
     BeneficiaryCode,
     PaymentPurposeCode,

@@ -10,8 +10,8 @@ from services.commission.benefits.entitlement.payee import (
     get_applicant_name,
     get_personal_text_or_empty,
 )
-from services.commission.benefits.recipient_list.banks import load_bank_directory
 from services.commission.payments.grants.queries import CallRow, OrderToPay
+from shared.case.money.banks import load_bank_directory
 from shared.procedure.answer_tables import format_answer
 from shared.procedure.form_fields import FormColumn
 from shared.tables.xlsx import new_list_workbook

@@ -13,8 +13,6 @@ from shared.identity.tokens import Caller, TokenRevoked
 from shared.web.access import allow_roles
 from shared.web.command_execution import get_service_node
 
-AGENCIES_API_PREFIX = "/api/agencies/v1"
-
 AgencyCaller = Annotated[Caller, Depends(allow_roles(Role.AGENCY))]
 
 

@@ -7,7 +7,6 @@ from typing import Any
 from fastapi import APIRouter, Depends, Request
 from fastapi.responses import JSONResponse
 
-from services.intake.agencies.agency.access import AGENCIES_API_PREFIX
 from services.intake.agencies.agency.domain import Agency
 from services.intake.agencies.agency.oauth import (
     FORM_MEDIA_TYPE,
@@ -19,7 +18,7 @@ from services.intake.agencies.agency.schemas import OAuthErrorResponse, OAuthTok
 from services.intake.agencies.agency.security_entries import record_agency_login
 from services.intake.identity.account.login import get_authenticator
 from shared.case.loading import load_regulation_edition_contents
-from shared.identity.agencies import AgencyRight
+from shared.identity.agencies import TOKEN_PATH, AgencyRight
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.store.event_store import EventStore
@@ -29,7 +28,6 @@ from shared.web.command_execution import get_service_node
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.problem import PROBLEM_MEDIA_TYPE
 
-TOKEN_PATH = f"{AGENCIES_API_PREFIX}/token"
 AGENCY_TOKEN_LIFETIME = timedelta(minutes=5)
 """How long an agency's access token is valid.
 

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request, Response
 
-from services.intake.agencies.agency.access import AGENCIES_API_PREFIX, CurrentAgency, require_agency_permission
+from services.intake.agencies.agency.access import CurrentAgency, require_agency_permission
 from services.intake.agencies.agency.domain import Agency
 from services.intake.agencies.agency.queries import build_agency_identity_for_access_log
 from services.intake.agencies.disclosure.benefits import load_benefits_granted_in_case
@@ -36,7 +36,7 @@ from shared.case.questions import has_open_question_for_agency
 from shared.case.refusals import UnknownApplication
 from shared.contracts.disclosures import DisclosedPerson
 from shared.documents.issuing import build_document_location
-from shared.identity.agencies import AgencyRight
+from shared.identity.agencies import AGENCIES_API_PREFIX, AgencyRight
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.store.access_log import record_agency_access
 from shared.kernel.store.documents import MEDIA_TYPE_BY_MAGIC_BYTES

@@ -5,13 +5,14 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import FileResponse
 
-from services.intake.agencies.agency.access import AGENCIES_API_PREFIX, CurrentAgency
+from services.intake.agencies.agency.access import CurrentAgency
 from services.intake.agencies.feed.building import find_position_of_newest_feed_input_event
 from services.intake.agencies.feed.cursors import decode_feed_cursor, encode_feed_cursor
 from services.intake.agencies.feed.reading import read_feed_page
 from services.intake.agencies.feed.schemas import AgencyEventPage
 from services.intake.agencies.feed.subscription import get_agency_feed
 from shared.contracts.agency_events_asyncapi import AGENCY_ASYNCAPI_FILE
+from shared.identity.agencies import AGENCIES_API_PREFIX
 from shared.kernel.store.event_store import START_POSITION
 from shared.web.access import allow_anyone
 from shared.web.command_execution import get_service_node

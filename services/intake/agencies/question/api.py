@@ -6,14 +6,14 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.agencies.agency.access import AGENCIES_API_PREFIX, CurrentAgency, require_agency_permission
+from services.intake.agencies.agency.access import CurrentAgency, require_agency_permission
 from services.intake.agencies.question import commands, handlers
 from services.intake.agencies.question.schemas import CaseQuestionsResponse
 from services.intake.cases.application.answers import build_fee_response, describe_questions_asked_of_agencies
 from services.intake.cases.application.queries_api import CallerAllowedToReadCases, load_case_with_access_check
 from shared.documents.issuing import DocumentIssuer
 from shared.eds.command_signer import CommandSignatureRecorder
-from shared.identity.agencies import AgencyRight
+from shared.identity.agencies import AGENCIES_API_PREFIX, AgencyRight
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import EventActor
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node

@@ -18,7 +18,6 @@ from shared.identity.tokens import ActingPortal, issue_token
 from shared.texts.languages import choose_locale
 from shared.web.command_execution import get_service_node
 
-TOKEN_EXCHANGE_GRANT_TYPE = "urn:ietf:params:oauth:grant-type:token-exchange"  # noqa: S105 - not a token
 ID_TOKEN_TYPE, JWT_TOKEN_TYPE, ACCESS_TOKEN_TYPE = (
     f"urn:ietf:params:oauth:token-type:{n}" for n in ("id_token", "jwt", "access_token")
 )
