@@ -88,6 +88,14 @@ IssuerOption = Annotated[
     str | None, typer.Option(metavar="URL", help="With the right portal: the issuer of its users' ID tokens.")
 ]
 AudienceOption = Annotated[str | None, typer.Option(help="With the right portal: the audience of those tokens.")]
+OtherClientsOption = Annotated[
+    str | None,
+    typer.Option(
+        metavar="ID,ID",
+        callback=_require_utf8_argument,
+        help="With the right portal: its other client ids, which those tokens may name in azp. An empty text removes them.",
+    ),
+]
 IinClaimOption = Annotated[
     str | None,
     typer.Option(
@@ -116,12 +124,14 @@ def add_agency(
     audience: AudienceOption = None,
     keys: JwksFileOption = None,
     iin_claim: IinClaimOption = None,
+    other_clients: OtherClientsOption = None,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Add an agency and print its secrets, which are shown only this once. Without --title, its name is its title."""
     body = _omit_unset_options(name=name, title=name if title is None else title, ground=ground, rights=right)
     body |= _omit_unset_options(procedures=procedure, questions=question, hook=hook, kafka=kafka, iin_claim=iin_claim)
     body |= _omit_unset_options(issuer=issuer, audience=audience, keys=_read_json_web_key_set(keys))
+    body |= {} if other_clients is None else {"other_clients": other_clients.replace(",", " ").split()}
     secrets = call_api(lambda client: client.command(AGENCIES_PATH, body))
     print_result(secrets, as_json, lambda _: _format_secrets(f"Added {name}.", secrets))
     if kafka:
@@ -159,6 +169,7 @@ def change_agency(
     audience: AudienceOption = None,
     keys: JwksFileOption = None,
     iin_claim: IinClaimOption = None,
+    other_clients: OtherClientsOption = None,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Change what the options name, and keep the rest. --right, --procedure and --question replace the whole list."""
@@ -174,6 +185,7 @@ def change_agency(
         iin_claim=iin_claim,
     )
     body |= _omit_unset_options(kafka=kafka, issuer=issuer, audience=audience, keys=_read_json_web_key_set(keys))
+    body |= {} if other_clients is None else {"other_clients": other_clients.replace(",", " ").split()}
     body |= {"hook": None} if no_hook else {}
     if not body:
         raise typer.BadParameter("name at least one thing to change, such as --right or --hook")
@@ -312,6 +324,7 @@ def _list_agency_details(agency: dict[str, Any]) -> Iterator[tuple[str, str | No
     yield "issuer", agency["issuer"]
     yield "audience", agency["audience"]
     yield "IIN claim", agency["iin_claim"]
+    yield "other clients", ", ".join(agency["other_clients"] or ())
     yield "keys", agency["keys"] and ", ".join(key.get("kid", key["kty"]) for key in agency["keys"]["keys"])
     if expires_at := _format_time(agency["former_secrets_expire_at"]):
         yield "secrets", f"the former ones work until {expires_at}"

@@ -2424,6 +2424,7 @@ class AgencyResponse(TypedDict):
     audience: str | None
     keys: dict[str, list[dict[str, str]]] | None
     iin_claim: str | None
+    other_clients: list[str] | None
     added_at: str
     renewed_at: str | None
     former_secrets_expire_at: str | None

@@ -160,7 +160,7 @@ The code of an office that has identified an account's holder: >
 
 What the operator has entered about an agency, which is an organisation: >
   Agency.Added.name AgencySettings.audience AgencySettings.ground AgencySettings.hook AgencySettings.issuer
-  AgencySettings.iin_claim AgencySettings.keys AgencySettings.procedures AgencySettings.title
+  AgencySettings.iin_claim AgencySettings.keys AgencySettings.other_clients AgencySettings.procedures AgencySettings.title
 
 An evaluated state body, and the part and edition of its sheet: >
   Named.en Named.kk Named.ru OfSheet.bin OfSheet.edition OfSheet.part

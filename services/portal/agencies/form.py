@@ -20,9 +20,12 @@ The form shows the groups separately, because access to personal data needs a st
 """
 AGENCY_QUESTION_CODES = ("alive", "resident", "small-business", "tax-arrears", "fee-paid")
 TEXT_FIELDS: Final = ("title", "ground")
-OPTIONAL_TEXT_FIELDS: Final = ("hook", "issuer", "audience", "iin_claim", "keys")
+OPTIONAL_TEXT_FIELDS: Final = ("hook", "issuer", "audience", "other_clients", "iin_claim", "keys")
 LIST_FIELDS: Final = ("rights", "procedures", "questions")
-EXTRA_FIELDS_BY_PERMISSION = {"answers": ("questions",), "portal": ("issuer", "audience", "iin_claim", "keys")}
+EXTRA_FIELDS_BY_PERMISSION = {
+    "answers": ("questions",),
+    "portal": ("issuer", "audience", "other_clients", "iin_claim", "keys"),
+}
 """For each permission, the form fields that apply only if the agency has that permission."""
 FIELD_NAMES = ("name", *TEXT_FIELDS, *LIST_FIELDS, *OPTIONAL_TEXT_FIELDS)
 
@@ -37,6 +40,7 @@ def read_agency_form_values(form: FormData) -> FormValues:
 
 def build_initial_agency_form_values(agency: AgencyResponse) -> FormValues:
     texts = {name: agency[name] or "" for name in (*TEXT_FIELDS, *OPTIONAL_TEXT_FIELDS)}
+    texts["other_clients"] = ", ".join(agency["other_clients"] or ())
     keys = json.dumps(agency["keys"], indent=1) if agency["keys"] else ""
     return {**texts, **{name: agency[name] for name in (*LIST_FIELDS, "kafka", "version")}, "keys": keys}
 
@@ -51,6 +55,7 @@ def list_prefilled_inputs(agency: AgencyResponse) -> dict[str, list[str]]:
 def build_agency_request_body(typed: FormValues) -> FormValues:
     body = {name: typed[name] for name in (*TEXT_FIELDS, *LIST_FIELDS, "kafka")}
     body |= {name: typed[name] or None for name in OPTIONAL_TEXT_FIELDS}
+    body["other_clients"] = typed["other_clients"].replace(",", " ").split() or None
     return body | {"keys": _parse_json_web_key_set(typed["keys"]) if typed["keys"] else None}
 
 

@@ -108,7 +108,7 @@ class TestCommandLine:
         }.items():
             result = await run(line)
             assert (result.exit_code, cause in result.stderr) == (2, True), (line, result.stderr)
-        assert (await run(f"{portal} --audience egov --keys {keys} --iin-claim uin")).exit_code == 0
+        assert (await run(f"{portal} --audience egov --keys {keys} --iin-claim uin --other-clients a,b")).exit_code == 0
         assert "IIN claim   uin" in (await run("list")).stdout
         listed = (await run("list --all")).stdout
         assert ("first" in listed, "treasury" in listed) == (True, False)
@@ -162,7 +162,7 @@ class TestPages:
         assert all(kept in restored for kept in ('action="/new-agency"', 'value="Law"', 'value="cases" checked'))
 
     async def test_portals_iin_claim_is_shown_and_can_be_cleared(self, counter: IntakeClient) -> None:
-        agency = (await add_portal(counter.operator, iin_claim="uin")).agency
+        agency = (await add_portal(counter.operator, iin_claim="uin", other_clients=["app", "kiosk"])).agency
         settings, page = await counter.operator.get(agency.management_path), f"/agencies/{agency.name}"
         async with open_browser(counter, Role.OPERATOR) as browser:
             assert "<code>uin</code>" in (await browser.get(page)).text
@@ -171,6 +171,7 @@ class TestPages:
             typed = list_prefilled_inputs(settings) | read_hidden_inputs(form) | {"iin_claim": ""}
             assert "are saved" in (await browser.post(f"{page}/change", data=typed)).text
         assert (await counter.operator.get(agency.management_path))["iin_claim"] is None
+        assert (await counter.operator.get(agency.management_path))["other_clients"] == ["app", "kiosk"]
 
     async def test_agency_is_changed_resumed_and_ended(self, counter: IntakeClient) -> None:
         await add_agency(counter.operator, "answers", name="new", questions=["alive"], hook=HOOK)

@@ -128,3 +128,10 @@ def test_refuses_unsigned_and_symmetric_tokens(algorithm: str, key: Any) -> None
 def test_refuses_malformed_tokens(header: object) -> None:
     encoded = urlsafe_b64encode(json.dumps(header).encode()).decode().rstrip("=")
     assert all(map(get_refusal, (f"{encoded}.e30.AA", encoded, "ә.ә.ә")))
+
+
+def test_accepts_only_the_other_clients_that_the_operator_named() -> None:
+    portal = register(PROVIDER).model_copy(update={"other_clients": ("city-app",)})
+    assert verify_id_token(PROVIDER.issue_id_token(IIN, azp="city-app"), portal).iin == IIN
+    assert "another client" in get_refusal(PROVIDER.issue_id_token(IIN, azp="city"), portal)
+    assert "another audience" in get_refusal(PROVIDER.issue_id_token(IIN, azp="city-app", aud="city-app"), portal)

@@ -7,7 +7,11 @@ from typing import Annotated, Any
 import httpx
 from pydantic import AfterValidator, Field, StringConstraints
 
-from services.intake.agencies.agency.domain import PORTAL_ID_TOKEN_SETTING_NAMES, AgencySettings
+from services.intake.agencies.agency.domain import (
+    OPTIONAL_PORTAL_SETTING_NAMES,
+    PORTAL_ID_TOKEN_SETTING_NAMES,
+    AgencySettings,
+)
 from services.intake.agencies.agency.portal_keys import extract_public_signing_keys
 from services.intake.agencies.agency.queries import AGENCY_NAME_PATTERN
 from services.intake.agencies.agency.refusals import InvalidAgencyName, InvalidAgencyUrl
@@ -105,6 +109,9 @@ class _AgencyWebhookAndPortalSettings(Command):
     iin_claim: ClaimName | None = Field(
         None, description="With the permission `portal`: the claim that holds the user's IIN. Null means `iin`"
     )
+    other_clients: Annotated[tuple[Audience, ...], Field(max_length=20)] | None = Field(
+        None, description="With the permission `portal`: the client ids that `azp` may name beside the audience"
+    )
 
 
 class AddAgency(_AgencyWebhookAndPortalSettings):
@@ -125,8 +132,8 @@ class AddAgency(_AgencyWebhookAndPortalSettings):
 class ChangeAgency(_AgencyWebhookAndPortalSettings):
     """Change an agency's settings. An omitted field keeps its value, and a list replaces the whole list.
 
-    Null removes `hook`, `issuer`, `audience`, `keys` or `iin_claim`. Removing the permission `answers` also removes
-    `questions`. Removing the permission `portal` also removes `issuer`, `audience`, `keys` and `iin_claim`.
+    Null removes `hook` or a setting of a portal's ID tokens. Removing the permission `answers` also removes
+    `questions`. Removing the permission `portal` also removes those settings.
     """
 
     title: Title | None = None
@@ -140,7 +147,7 @@ class ChangeAgency(_AgencyWebhookAndPortalSettings):
         removable = _AgencyWebhookAndPortalSettings.model_fields
         changes = {k: v for k, v in self.model_dump(exclude_unset=True).items() if v is not None or k in removable}
         rights = self.rights or current.rights
-        portal_settings = (*PORTAL_ID_TOKEN_SETTING_NAMES, "iin_claim")
+        portal_settings = (*PORTAL_ID_TOKEN_SETTING_NAMES, *OPTIONAL_PORTAL_SETTING_NAMES)
         unused: dict[str, object] = {} if AgencyRight.PORTAL in rights else dict.fromkeys(portal_settings)
         unused |= {} if AgencyRight.ANSWERS in rights else {"questions": ()}
         return AgencySettings(**current.model_dump() | unused | changes)

@@ -23,6 +23,7 @@ PERMISSIONS_VALID_WITHOUT_PROCEDURE_LIST = frozenset({AgencyRight.EVALUATIONS, A
 If a portal's list is not empty, the portal may act only in the listed procedures.
 """
 PORTAL_ID_TOKEN_SETTING_NAMES = ("issuer", "audience", "keys")
+OPTIONAL_PORTAL_SETTING_NAMES = ("iin_claim", "other_clients")
 _ACCOUNT_ID_NAMESPACE = UUID("0b9f6d0c-5a41-4d7e-8f0b-3c2a7e1d9a64")
 
 JsonWebKeySet = dict[str, list[dict[str, str]]]
@@ -37,6 +38,7 @@ class AgencySettings(BaseModel):
     - `kafka`: whether its events are also written to its own Kafka topic.
     - `issuer`, `audience`, `keys`: how the ID tokens of a portal's users are verified.
     - `iin_claim`: the claim of those tokens that holds the user's IIN, unless it is `iin`.
+    - `other_clients`: the client ids, such as a mobile app's, that those tokens may name in `azp` beside the audience.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -52,6 +54,7 @@ class AgencySettings(BaseModel):
     audience: str | None = None
     keys: JsonWebKeySet | None = None
     iin_claim: str | None = None
+    other_clients: tuple[str, ...] | None = None
 
 
 class Agency(Aggregate):
@@ -236,8 +239,9 @@ def validate_agency_settings(settings: AgencySettings) -> None:
     for name in PORTAL_ID_TOKEN_SETTING_NAMES:
         if (AgencyRight.PORTAL in settings.rights) != bool(getattr(settings, name)):
             raise refusals.PortalRightAndSettingsGoTogether().attach_to_field(f"/{name}")
-    if settings.iin_claim and AgencyRight.PORTAL not in settings.rights:
-        raise refusals.PortalRightAndSettingsGoTogether().attach_to_field("/iin_claim")
+    for name in OPTIONAL_PORTAL_SETTING_NAMES:
+        if getattr(settings, name) and AgencyRight.PORTAL not in settings.rights:
+            raise refusals.PortalRightAndSettingsGoTogether().attach_to_field(f"/{name}")
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {

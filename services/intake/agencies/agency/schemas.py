@@ -38,6 +38,7 @@ class AgencyResponse(BaseModel):
     audience: str | None
     keys: JsonWebKeySet | None
     iin_claim: str | None = Field(description="The claim of a portal's ID tokens that holds the IIN. Null means `iin`")
+    other_clients: tuple[str, ...] | None = Field(description="The client ids that `azp` may name beside the audience")
     added_at: datetime
     renewed_at: datetime | None
     former_secrets_expire_at: datetime | None = Field(description="Set while the former secrets are still valid")

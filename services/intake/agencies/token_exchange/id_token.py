@@ -83,7 +83,7 @@ def verify_id_token(token: str, portal: AgencySettings) -> IdTokenClaims:
     Raise IdTokenRefused unless the token is valid and was issued to this portal by the portal's identity provider.
     """
     payload = _decode_signed_token(token.strip(), portal)
-    if payload.get("azp") not in (None, portal.audience):
+    if payload.get("azp") not in (None, portal.audience, *(portal.other_clients or ())):
         raise IdTokenRefused("was issued to another client, which its claim azp names")
     iin_claim = portal.iin_claim or DEFAULT_IIN_CLAIM
     try:
