@@ -3,6 +3,8 @@
 It reads intake's database directly, because the command must also work while the services are stopped.
 """
 
+from datetime import UTC, datetime
+
 import asyncpg
 
 from deploy.postgres.provision import PostgresCluster, get_database_name
@@ -12,16 +14,21 @@ from reglament.editions_check import check_published_benefit_amounts
 from shared.calendar.rules import InvalidCalendar
 from shared.case.policies import RECOMMENDED_POLICIES, SUBJECT_ID_OF_POLICY_EVENTS, Policy, PolicySettings
 from shared.contracts.intake import EditionPublished, PolicySet
+from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import parse_edition
 
 SELECT_EDITION_EVENTS_SQL = "select data from events where type = 'EditionPublished' order by tx, position"
+SELECT_PROVIDERS_WITH_CASES_SQL = (
+    "select distinct data::json ->> 'provider' from events where type = 'ApplicationRegistered'"
+)
 SELECT_POLICY_EVENTS_SQL = "select data from events where subject = $1 order by version"
 
 
 async def check_policies_and_benefit_amounts(cluster: PostgresCluster) -> list[ServerRequirement]:
     """Return the results for `reglament check` about provider policies and published benefit amounts.
 
-    A policy that is switched off, or an amount that looks too small, causes only a warning.
+    A policy that is switched off, or an amount that looks too small, causes only a warning. The offices of repealed acts
+    count only if they have cases.
 
     Return nothing if intake's database or the calendar cannot be read. Other lines of the check then give the reason.
     """
@@ -29,6 +36,7 @@ async def check_policies_and_benefit_amounts(cluster: PostgresCluster) -> list[S
         async with open_session(cluster.build_database_dsn(get_database_name("intake"))) as connection:
             edition_rows = await connection.fetch(SELECT_EDITION_EVENTS_SQL)
             policy_rows = await connection.fetch(SELECT_POLICY_EVENTS_SQL, SUBJECT_ID_OF_POLICY_EVENTS)
+            busy = {row[0] for row in await connection.fetch(SELECT_PROVIDERS_WITH_CASES_SQL)}
     except (OSError, asyncpg.PostgresError, asyncpg.InterfaceError):
         return []
     try:
@@ -37,10 +45,15 @@ async def check_policies_and_benefit_amounts(cluster: PostgresCluster) -> list[S
         ]
     except InvalidCalendar:
         return []
-    providers = sorted({edition.procedure.provider.code for edition in editions})
+    providers = sorted({edition.procedure.provider.code for edition in editions if not _is_repealed(edition)} | busy)
     settings = PolicySettings.from_events(PolicySet.model_validate_json(row["data"]) for row in policy_rows)
     policy_lines = [_describe_policy(policy, providers, settings) for policy in RECOMMENDED_POLICIES if providers]
     return policy_lines + check_published_benefit_amounts(editions)
+
+
+def _is_repealed(edition: RegulationEdition) -> bool:
+    until = edition.act.in_force.until
+    return until is not None and until <= edition.act.get_local_date(datetime.now(UTC))
 
 
 def _describe_policy(policy: Policy, providers: list[str], settings: PolicySettings) -> ServerRequirement:

@@ -186,7 +186,8 @@ class TestDiagnosticCommands:
         assert on == [("karaganda-region", "four-eyes")]
         assert result.returncode == 0
         (line,) = (line for line in result.stdout.splitlines() if line.startswith("! Policies, four-eyes: off for"))
-        assert "sozak-social" in line
+        assert "ulgi-district" in line
+        assert "sozak-social" not in line, "its act is repealed, and it has no cases"
         assert "karaganda-region" not in line
 
     async def test_trace_shows_events_as_a_tree(self, demo: RunningDemo) -> None:
