@@ -213,6 +213,12 @@ class TestBodySchemas:
             map_schema(schema, lambda node: keywords.update(node) or node)
         assert keywords - STANDARD_KEYWORDS == set()
 
+    def test_schemas_use_only_formats_that_ajv_knows(self, body_schemas: list[tuple[Any, dict[str, Any]]]) -> None:
+        formats: set[str | None] = set()
+        for _, schema in body_schemas:
+            map_schema(schema, lambda node: formats.add(node.get("format")) or node)
+        assert formats <= {None, "binary", "date", "date-time", "time", "uuid", "email", "password"}
+
     def test_schema_refuses_a_shape_that_the_model_refuses(
         self, body_schemas: list[tuple[Any, dict[str, Any]]]
     ) -> None:

@@ -43,6 +43,8 @@ def _derive_model_schema(model: Any) -> JsonSchemaDict:
         node = {keyword: value for keyword, value in node.items() if keyword not in DROPPED_KEYWORDS}
         if reference := node.pop("$ref", None):
             return map_schema(definitions[reference.rpartition("/")[2]], simplify) | node
+        if node.get("format") == "signature":
+            del node["format"]  # Strict validators refuse a format that they do not know.
         if "patternProperties" in node:
             node["additionalProperties"] = False  # Pydantic refuses other keys, but does not say so.
         node = _flatten_nullable(mark_file_as_binary(node))
