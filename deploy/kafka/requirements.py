@@ -18,6 +18,7 @@ from shared.contracts.feed_topics import get_feed_topic
 from shared.contracts.topics import BY_NAME
 from shared.contracts.watermark import WATERMARKS, read_by, written_by
 from shared.transport.cluster import KafkaCluster, cluster_id, open_admin_client
+from shared.transport.workarounds.cluster_identity import list_supported_api_keys
 
 MAX_NAMES_IN_MESSAGE = 3
 ALTER_SCRAM_CREDENTIALS_API_KEY = 51
@@ -111,9 +112,9 @@ async def _check_version(admin: KafkaCluster) -> ServerRequirement:
     """Check Kafka's version. Kafka does not report it, so it is inferred from the supported requests."""
     async with open_admin_client(admin) as client:
         await client.list_topics()
-        (api_versions, *_) = [connection._versions for connection in client._client._conns.values()]
+        api_keys = list_supported_api_keys(client)
     return _build_requirement_result(
-        "version", ALTER_SCRAM_CREDENTIALS_API_KEY in api_versions, "2.7 or later is needed to create users"
+        "version", ALTER_SCRAM_CREDENTIALS_API_KEY in api_keys, "2.7 or later is needed to create users"
     )
 
 

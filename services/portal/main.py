@@ -178,7 +178,14 @@ def create_portal_app(
 
 
 def _build_route(path: str, page: PageHandler, methods: tuple[str, ...]) -> Route:
-    return Route(path, _wrap_page_handler_as_endpoint(page, get_form_size_limit(path)), methods=methods or ("GET",))
+    limit = get_form_size_limit(path)
+    handle = _wrap_page_handler_as_endpoint(page, limit)
+
+    async def handle_with_metered_upload(request: Request) -> Response:
+        with request.app.state.upload_memory.meter(request.receive, limit.max_bytes) as receive:
+            return await handle(Request(request.scope, receive))
+
+    return Route(path, handle_with_metered_upload, methods=methods or ("GET",))
 
 
 def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> Callable[[Request], Awaitable[Response]]:
@@ -214,11 +221,7 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> C
         visit.apply_cookies(response)
         return response
 
-    async def handle_with_metered_upload(request: Request) -> Response:
-        with request.app.state.upload_memory.meter(request.receive, limit.max_bytes) as receive:
-            return await handle_page_request(Request(request.scope, receive))
-
-    return handle_with_metered_upload
+    return handle_page_request
 
 
 async def _serve_page(visit: PortalRequestContext, page: PageHandler, limit: FormSizeLimit) -> Response:

@@ -20,7 +20,7 @@ from shared.documents.complaint_notes import (
 )
 from shared.documents.pdf_merge import append_pdf_pages
 from shared.documents.published import build_subject_id_for_legal_act, load_act_document_settings
-from shared.documents.rendering import PdfDocument, render_pdf, render_pdfs
+from shared.documents.rendering import PdfDocument, render_pdf, render_pdf_in_thread, render_pdfs
 from shared.documents.requisites import find_party_official_details
 from shared.documents.seal import add_system_signature_to_pdf
 from shared.documents.templates import CURRENT_TEMPLATE_VERSION, get_built_in_templates_folder
@@ -87,9 +87,7 @@ class DocumentIssuer:
 
     async def render_document(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
         """Render the PDF exactly as `store_document` would store it now."""
-        return await asyncio.to_thread(
-            render_pdf, await self._add_lookup_code_and_office_details(work, document, location)
-        )
+        return await render_pdf_in_thread(await self._add_lookup_code_and_office_details(work, document, location))
 
     async def _add_lookup_code_and_office_details(
         self, work: UnitOfWork, document: PdfDocument, location: str
@@ -260,7 +258,7 @@ async def build_signed_pdf_for_download(
         await work.load_person_keys([issued.owner])
         _, file = await load_document(work.store.pool, work.key_ring, issued.owner, issued.file)
     else:
-        file = await asyncio.to_thread(render_pdf, copy_without_signatures(document))
+        file = await render_pdf_in_thread(copy_without_signatures(document))
     signed = await add_stored_signatures_to_document(work, document, issued)
     return add_system_signature_to_pdf(await asyncio.to_thread(append_signature_page_to_pdf, file, signed), secret)
 

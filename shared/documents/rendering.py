@@ -32,6 +32,7 @@ from shared.documents.templates import (
 from shared.documents.typst_compiler import CompileError, CompileJob, compile_pdf
 from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import InvalidRegulation, RegulationFileFault
+from shared.telemetry.spans import start_span
 from shared.texts.sentences import translate_message
 
 TYPST_PACKAGE_IMPORT_PATTERN = re.compile(r"""["']@""")
@@ -85,13 +86,18 @@ def render_pdf(document: PdfDocument) -> bytes:
     return _render_pdf_with_compiler(document, None, compile_in_subprocess)
 
 
+async def render_pdf_in_thread(document: PdfDocument) -> bytes:
+    with start_span("render PDF"):
+        return await asyncio.to_thread(render_pdf, document)
+
+
 async def render_pdfs(documents: Sequence[PdfDocument]) -> list[bytes]:
     """Render several documents as PDF in parallel, using at most as many subprocesses as are kept for reuse."""
     rendered, waiting = dict[int, bytes](), enumerate(documents)
 
     async def render_waiting_documents() -> None:
         for index, document in waiting:
-            rendered[index] = await asyncio.to_thread(render_pdf, document)
+            rendered[index] = await render_pdf_in_thread(document)
 
     workers = [asyncio.create_task(render_waiting_documents()) for _ in range(MAX_IDLE_PROCESSES)]
     try:

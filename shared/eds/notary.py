@@ -30,6 +30,7 @@ from shared.eds.verification import VerifiedSignature, decode_signature, verify_
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.projections.fold import start_worker_process_pool
 from shared.refusal import Refused
+from shared.telemetry.spans import start_span
 
 ResultT = TypeVar("ResultT")
 MAX_VERIFY_CPU_SECONDS = 5
@@ -56,14 +57,15 @@ class SignatureVerifier:
         """
         self.require_trusted_issuers()
         content = text.encode() if isinstance(text, str) else text
-        return await _run_check_in_worker_process(
-            SignatureDoesNotMatchText,
-            verify_cms_signature,
-            content,
-            decode_signature(signature),
-            self.trust.issuers,
-            at,
-        )
+        with start_span("verify signature", expected=(Refused,)):
+            return await _run_check_in_worker_process(
+                SignatureDoesNotMatchText,
+                verify_cms_signature,
+                content,
+                decode_signature(signature),
+                self.trust.issuers,
+                at,
+            )
 
     def require_trusted_issuers(self) -> None:
         """Raise DigitalSignaturesNotAccepted if this installation trusts no certification authority."""

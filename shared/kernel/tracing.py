@@ -68,9 +68,7 @@ async def trace_command(
     """
     progress = TracedCommandState()
     attributes = {"reglament.command.name": label.name, names.COMMAND_OUTCOME: "failed"}
-    with start_span(
-        f"command {label.name}", attributes, expected=(Refused,), is_kept=not is_dry_run, is_light=True
-    ) as span:
+    with start_span(f"command {label.name}", attributes, expected=(Refused,), is_kept=not is_dry_run) as span:
         try:
             yield progress
         except Refused as refused:

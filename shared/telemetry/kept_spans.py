@@ -3,19 +3,20 @@
 import asyncio
 import os
 from collections import deque
+from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple, Protocol
+from typing import TYPE_CHECKING, Any, NamedTuple
 
-from opentelemetry.trace import SpanContext
 from pydantic import BaseModel, Field
 
 from shared.environment import load_settings
 from shared.telemetry import attributes as names
 
+if TYPE_CHECKING:
+    from opentelemetry.sdk.trace import ReadableSpan
+
 SLOW_SPAN_SECONDS = 1.0
 MAX_BUFFERED_SPANS = 8192
-RETRIED_ERROR_TYPES = frozenset({"Conflict", "CheckpointMovedByAnotherWorker"})
-"""Errors of an ordinary race, after which the work runs again at once."""
 
 
 class SpanStoreLimits(BaseModel):
@@ -32,23 +33,6 @@ class SpanStoreLimits(BaseModel):
 def load_span_store_limits() -> SpanStoreLimits:
     """Raises ConfigurationError."""
     return load_settings(SpanStoreLimits, os.environ, "TRACE_STORE_")
-
-
-class FinishedSpan(Protocol):
-    """The fields of the SDK's `ReadableSpan` that the store reads."""
-
-    @property
-    def name(self) -> str: ...
-    @property
-    def context(self) -> SpanContext: ...
-    @property
-    def parent(self) -> SpanContext | None: ...
-    @property
-    def start_time(self) -> int | None: ...
-    @property
-    def end_time(self) -> int | None: ...
-    @property
-    def attributes(self) -> Any: ...
 
 
 class KeptSpan(NamedTuple):
@@ -82,7 +66,7 @@ class KeptSpan(NamedTuple):
 
     @property
     def is_failed(self) -> bool:
-        return self.error is not None and self.error not in RETRIED_ERROR_TYPES
+        return self.error is not None
 
 
 @dataclass(slots=True)
@@ -90,25 +74,24 @@ class SpanBuffer:
     """One service's newest spans that are not stored yet. `has_spans` is set while there are any."""
 
     limits: SpanStoreLimits
-    spans: deque[FinishedSpan] = field(default_factory=lambda: deque(maxlen=MAX_BUFFERED_SPANS))
+    spans: deque[KeptSpan] = field(default_factory=lambda: deque(maxlen=MAX_BUFFERED_SPANS))
     has_spans: asyncio.Event = field(default_factory=asyncio.Event)
 
-    def add(self, span: FinishedSpan) -> None:
+    def add(self, span: "ReadableSpan") -> None:
         if not self.spans:
             self.has_spans.set()
-        self.spans.append(span)
+        self.spans.append(_keep(span))
 
     def take_all(self) -> list[KeptSpan]:
-        """Empty the buffer. Converting the spans together costs less than converting each when it ends."""
-        spans = list(map(_keep, self.spans))
+        spans = list(self.spans)
         self.spans.clear()
         self.has_spans.clear()
         return spans
 
 
-def _keep(span: FinishedSpan) -> KeptSpan:
+def _keep(span: "ReadableSpan") -> KeptSpan:
     context, parent = span.context, span.parent
-    get = span.attributes.copy().get  # the SDK's own mapping is slow
+    get: Callable[[str], Any] = dict(span.attributes or {}).get
     return KeptSpan(
         f"{context.trace_id:032x}",
         f"{context.span_id:016x}",
@@ -117,7 +100,10 @@ def _keep(span: FinishedSpan) -> KeptSpan:
         span.start_time or 0,
         span.end_time or 0,
         get(names.ERROR_TYPE),
-        get(names.COMMAND_OUTCOME) or get(names.REACTION_OUTCOME) or get(names.RESPONSE_STATUS),
+        get(names.COMMAND_OUTCOME)
+        or get(names.REACTION_OUTCOME)
+        or get(names.RESPONSE_STATUS)
+        or get(names.RETRIED_AFTER),
         get(names.REFUSAL_CODE),
         get(names.APPLICATION_NUMBER),
         get(names.EVENT_ID),

@@ -38,6 +38,9 @@ SpanAttributes = Mapping[str, str | int | Sequence[str]]
 CACHED_EVENT_COUNT = 256
 """An event gets about ten spans within a second, so what they share is calculated once."""
 
+RETRIED_ERROR_TYPES = frozenset({"Conflict", "CheckpointMovedByAnotherWorker"})
+"""Errors of an ordinary race, after which the work runs again at once. They are no failure of a span."""
+
 _recorder: "SpanRecorder | None" = None
 
 
@@ -98,8 +101,8 @@ def is_exporting_spans() -> bool:
     return _recorder is not None and _recorder.sender is not None
 
 
-def _find_tracer(service: str | None = None, is_kept: bool = True) -> "ServiceTracer | None":
-    return _recorder.find_tracer(service or current_service(), is_kept) if _recorder else None
+def _find_tracer(service: str | None = None, is_kept: bool = True, may_export: bool = True) -> "ServiceTracer | None":
+    return _recorder.find_tracer(service or current_service(), is_kept, may_export) if _recorder else None
 
 
 def start_span(
@@ -110,21 +113,15 @@ def start_span(
     subjects: Iterable[str | None] = (),
     expected: tuple[type[Exception], ...] = (),
     is_kept: bool = True,
-    is_light: bool = False,
 ) -> AbstractContextManager[Span]:
     """Return a context manager for a span in the current trace, or in a new trace if there is none.
 
     When the span ends, it gets the numbers of the applications among `subjects`. An exception marks the span as
-    failed, unless it is `expected`. Unless it `is_kept`, the span goes only to a collector. A span that every command
-    has should be `is_light`, which leaves the SDK's tracer out.
+    failed, unless it is `expected`. Unless it `is_kept`, the span goes only to a collector.
     """
     if (tracer := _find_tracer(is_kept=is_kept)) is None:
         return ensure_trace()
-    if not is_light:
-        return _record_span(tracer.tracer.start_span(name, kind=kind, attributes=attributes), subjects, expected)
-    current = trace.get_current_span().get_span_context()
-    span = tracer.start_light_span(name, current if current.is_valid else None, time_ns(), {**(attributes or {})}, kind)
-    return _record_span(span, subjects, expected)
+    return _record_span(tracer.tracer.start_span(name, kind=kind, attributes=attributes), subjects, expected)
 
 
 @contextmanager
@@ -149,11 +146,10 @@ def _record_span(
 @contextmanager
 def keep_span_afterwards(name: str, seconds: float) -> Iterator[Span]:
     """Yield a span for work in the current trace that has just taken this long. It goes only to the span store."""
-    if (tracer := _find_tracer()) is None:
+    if (tracer := _find_tracer(may_export=False)) is None:
         yield INVALID_SPAN
         return
-    parent, start = trace.get_current_span().get_span_context(), time_ns() - int(seconds * 1e9)
-    span = tracer.start_light_span(name, parent, start, {}, may_export=False)
+    span = tracer.tracer.start_span(name, start_time=time_ns() - int(seconds * 1e9))
     yield span
     span.end()
 
@@ -165,7 +161,7 @@ def trace_events(specs: Iterable[EventSpanSpec]) -> Iterator[list[Span]]:
     Yield the spans in the order of the specs. Unless spans are being recorded, the specs are not read and the list is
     empty.
     """
-    now = time_ns()
+    now = time_ns()  # The trace page joins the spans of one event that have the same times.
     started = [(spec.event, _start_event_span(spec, now)) for spec in specs] if is_recording_spans() else []
     try:
         yield [event_span for _, event_span in started]
@@ -188,7 +184,9 @@ def _start_event_span(spec: EventSpanSpec, now: int) -> Span:
         return INVALID_SPAN
     attributes = _get_span_attributes_for_event(spec.event)
     attributes.update(spec.attributes)
-    return tracer.start_light_span(spec.name, parent, now, attributes, spec.kind, is_linked=spec.producer is not None)
+    return tracer.start_span_below(
+        spec.name, parent, attributes, spec.kind, start_time=now, is_linked=spec.producer is not None
+    )
 
 
 @contextmanager
@@ -199,7 +197,7 @@ def continue_event_trace(event: TracedEvent, name: str) -> Iterator[Span]:
     """
     writer, correlation = _parse_event_meta(event.meta)
     if tracer := _find_tracer():
-        span: Span = tracer.start_light_span(name, writer, time_ns(), _get_span_attributes_for_event(event))
+        span: Span = tracer.start_span_below(name, writer, _get_span_attributes_for_event(event))
     else:
         span = trace.NonRecordingSpan(writer or create_trace())
     token = context.attach(trace.set_span_in_context(span))
@@ -240,10 +238,10 @@ def add_application_numbers_to_span(span: Span, subjects: Iterable[str | None]) 
     elif numbers and (tracer := _find_tracer(is_kept=False)):
         for number in numbers:
             attributes = {names.APPLICATION_NUMBER: number}
-            tracer.start_light_span("application", span.get_span_context(), time_ns(), attributes).end()
+            tracer.start_span_below("application", span.get_span_context(), attributes).end()
 
 
-def _get_span_attributes_for_event(event: TracedEvent) -> dict[str, object]:
+def _get_span_attributes_for_event(event: TracedEvent) -> dict[str, str | int | Sequence[str]]:
     """Return the span attributes that identify an event."""
     return {
         names.EVENT_ID: _format_event_id(event.id),
@@ -270,7 +268,7 @@ def trace_event_store_append(events: Sequence[TracedEvent]) -> Iterator[None]:
     first = next((event for event in events if event.subject), events[0] if events else None)
     subjects = {event.subject for event in events if event.subject}
     with start_span(
-        f"append {first.type}" if first else "append", get_span_attributes_for_written_events(events), is_light=True
+        f"append {first.type}" if first else "append", get_span_attributes_for_written_events(events)
     ) as span:
         yield
         cache_application_numbers_from_events(events)  # only now, because a retried registration gets another number
@@ -279,6 +277,9 @@ def trace_event_store_append(events: Sequence[TracedEvent]) -> Iterator[None]:
 
 def mark_span_failed(span: Span, error_type: str) -> None:
     """Set the span's status to error. `error_type` must be a class name or a code, never a message."""
+    if error_type in RETRIED_ERROR_TYPES:
+        span.set_attribute(names.RETRIED_AFTER, error_type)
+        return
     span.set_attribute(names.ERROR_TYPE, error_type)
     span.set_status(StatusCode.ERROR)
 

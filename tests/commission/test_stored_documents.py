@@ -150,7 +150,7 @@ async def test_lost_document_is_reported_unless_its_applicant_was_erased(office,
 
 
 async def test_dry_run_renders_no_document(office, sitting, monkeypatch):
-    monkeypatch.setattr(issuing, "render_pdf", None)
+    monkeypatch.setattr(issuing, "render_pdf_in_thread", None)
     offered = await office.get_json(FARIDA, f"{sitting.path}/commands")
     assert next(command for command in offered if command["name"] == "draw-protocol")["blocked"] is None
     assert await office.store.pool.fetchval("select count(*) from documents where person = $1", sitting.first) == 0

@@ -17,6 +17,9 @@ from shared.contracts.intake import ContactGiven
 from shared.contracts.result_mail import ResultCopyOrdered, ResultFileCopied
 from shared.environment import ConfigurationError
 from shared.telemetry.metrics import METRICS_REGISTRY
+from shared.telemetry.recording import record_spans
+from shared.telemetry.service import use_service_name
+from shared.telemetry.spans import open_span_buffer
 from shared.texts.languages import Language
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.notification.harness import NotificationHarness
@@ -124,6 +127,13 @@ class TestApplicantEmail:
         await run_mail_round(harness, smtp)
         assert await run_mail_round(harness, smtp, timedelta(days=1)) == 0
         assert await delivery_events(harness, story) == ["NoticeNotDelivered"]
+
+    async def test_refusal_fails_a_span(self, harness: NotificationHarness, smtp: FakeSmtpServer) -> None:
+        smtp.recipient_replies = ["550 nobody of that name"]
+        with record_spans(""), use_service_name("notification"):
+            buffer = open_span_buffer("notification")
+            await run_mail_round(harness, smtp)
+        assert [span.error for span in buffer.take_all() if span.name == "mail"] == ["DeliveryFailed"]
 
     async def test_permanent_refusal_is_counted_for_the_alert(
         self, harness: NotificationHarness, smtp: FakeSmtpServer

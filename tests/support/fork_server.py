@@ -26,12 +26,12 @@ from fastapi.routing import iter_route_contexts
 
 from deploy.child import exit_with_parent
 from reglament.interpreter import tune_interpreter_for_startup
+from reglament.stack.spawning import import_service_code
 from shared.identity import passwords
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, find_legal_act_folders, load_editions_from_act_folder
 from shared.texts.texts import load_problem_texts
 from tests.support.root_certificates import PLACES_THAT_CREATE_CONTEXTS, SharedTlsContexts
 
-SUPERVISOR_MODULES = ("reglament.cli", "reglament.distributed.processes", "reglament.demo.attachment")
 COMMAND_MODULES = ("reglament.embedded.demo_commands", "reglament.embedded.backup_check", "reglament.stack.start")
 LATE_MODULES = (
     "shared.telemetry.recorder",
@@ -126,8 +126,8 @@ def fill_caches() -> None:
 
 def main() -> None:
     tune_interpreter_for_startup()
-    for module in SUPERVISOR_MODULES:
-        import_module(module)
+    import_module("reglament.cli")
+    import_service_code(demonstration=True)
     opened_count = len(os.listdir("/proc/self/fd")) - 4  # noqa: PTH208 - without the standard streams and the listing
     os.write(0, json.dumps({"threads": threading.active_count(), "opened": opened_count}).encode())
     for module in (*COMMAND_MODULES, *LATE_MODULES):

@@ -13,7 +13,7 @@ import httpx
 import pytest
 
 from shared.eds.download import DownloadFailed, download_revocation_list
-from shared.kernel.store.event_store import NewEventRow
+from shared.kernel.store.event_store import Conflict, NewEventRow
 from shared.telemetry.correlation import get_current_correlation_id
 from shared.telemetry.http_client import TracedHttpClient
 from shared.telemetry.recording import record_spans
@@ -246,3 +246,11 @@ class TestWithACollector:
         with record_spans("http://127.0.0.1:9"), start_span("command"):
             assert (current_traceparent() or "").endswith("-01")
         assert not is_recording_spans()
+
+
+def test_lost_race_is_no_error() -> None:
+    with record_spans(""), use_service_name("intake"):
+        buffer = open_span_buffer("intake")
+        with pytest.raises(Conflict), start_span("append"):
+            raise Conflict("a-1")
+    assert [(span.error, span.outcome) for span in buffer.take_all()] == [(None, "Conflict")]

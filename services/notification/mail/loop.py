@@ -8,6 +8,8 @@ from datetime import UTC, datetime, timedelta
 from typing import ClassVar, Generic, TypeVar
 from uuid import UUID
 
+from opentelemetry.trace import get_current_span
+
 from services.notification.mail.domain import DeliveryChannel, EmailDelivery
 from services.notification.mail.metrics import CHANNEL_COUNTERS
 from services.notification.mail.pending import PendingMessage
@@ -19,12 +21,16 @@ from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import Conflict
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing
 from shared.telemetry.log import log_failure
-from shared.telemetry.spans import start_span
+from shared.telemetry.spans import mark_span_failed, start_span
+from shared.telemetry.tracing import continue_trace
 
 POLL_SECONDS = 1.0
 MAX_BACKOFF_SECONDS = 60.0
 RECHECK_DELAY = timedelta(minutes=1)
 """How long to skip a message that the read model lists as pending, although it is finished or not yet due."""
+TRACEPARENT_SQL = """select meta::json ->> 'traceparent' from events where subject = $1
+  order by id = $2 desc, position desc limit 1"""
+"""Selects the trace of the event that a message tells of, or else of the subject's latest event."""
 
 SettingsT = TypeVar("SettingsT")
 PendingT = TypeVar("PendingT", bound=PendingMessage)
@@ -84,7 +90,8 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
                 self._postpone(pending, delivery.next_attempt_at(self.rules))
                 return False
             self.not_before.pop(pending.message_id, None)
-            with start_span(self.span_name, subjects=[pending.subject]):
+            traceparent = await work.store.pool.fetchval(TRACEPARENT_SQL, pending.subject, pending.message_id)
+            with continue_trace(traceparent), start_span(self.span_name, subjects=[pending.subject]):
                 await work.load_stream_version_before_append(pending.subject)
                 return await self._try_sending(work, pending, delivery)
         except MailServerUnavailable:
@@ -110,6 +117,7 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
         return should_send
 
     async def _record_failure(self, pending: PendingT, reason: str, *, permanent: bool) -> str:
+        mark_span_failed(get_current_span(), "DeliveryFailed")
         return await self._record_outcome(
             pending, lambda d: d.record_failed_attempt(reason, datetime.now(UTC), self.rules, permanent=permanent)
         )

@@ -4,6 +4,7 @@ Gaps (aiokafka 0.14.0):
 
 - `describe_cluster()` is the only public source of the id, and it downloads the metadata of every topic.
 - A client reconnects silently. It offers no way to learn that another cluster now answers at the same address.
+- Only a connection knows which requests the broker supports.
 """
 
 from aiokafka.admin import AIOKafkaAdminClient
@@ -19,3 +20,9 @@ def get_open_kafka_connections(admin: AIOKafkaAdminClient) -> dict[object, AIOKa
     """Return the client's live table of connections. The table changes when a connection opens or breaks."""
     connections: dict[object, AIOKafkaConnection] = admin._client._conns
     return connections
+
+
+def list_supported_api_keys(admin: AIOKafkaAdminClient) -> list[int]:
+    """The client must have sent a request."""
+    connection, *_ = get_open_kafka_connections(admin).values()
+    return list(connection._versions)

@@ -122,8 +122,10 @@ class TestRefusalDocument:
     ) -> None:
         application = await counter.register_application()
         await counter.post(f"/applications/{application}/refusal", REFUSAL_BODY, Role.EXECUTOR)
-        rendered_kinds, render_pdf = [], issuing.render_pdf
-        monkeypatch.setattr(issuing, "render_pdf", lambda one: rendered_kinds.append(one.kind) or render_pdf(one))
+        rendered_kinds, render_pdf = [], issuing.render_pdf_in_thread
+        monkeypatch.setattr(
+            issuing, "render_pdf_in_thread", lambda one: rendered_kinds.append(one.kind) or render_pdf(one)
+        )
         response = await counter.get(f"/applications/{application}/refusal/paper", Role.EXECUTOR)
         assert set(rendered_kinds) <= {"signatures"}
         assert "под своей учётной записью, без ЭЦП" in extract_pdf_text(response.content)

@@ -25,6 +25,8 @@ TRACE = "4bf92f3577b34da6a3ce929d0e0e4736"
 def event_json(name, second, cause=None, service="intake", trace="a", rests_on=()):
     return {
         "id": name,
+        "stream": f"{service}:1",
+        "version": 1,
         "recorded_at": f"2026-12-01T10:00:{second:02}+00:00",
         "service": service,
         "trace": trace,
@@ -59,6 +61,11 @@ def test_automatic_event_shows_its_delay_and_source_service():
     assert (after["took"], after["came_from"]) == (2.0, "intake")
     [[_, later]] = build_chains(admitted, voted)
     assert (later["took"], later["came_from"]) == (None, None)
+
+
+def test_events_of_one_commit_keep_their_order():
+    chains = build_chains(event_json("a signature", 0) | {"version": 2}, event_json("the contract", 0))
+    assert list(map(outline, chains)) == [["the contract"], ["a signature"]]
 
 
 def test_event_with_an_unknown_cause_starts_a_chain():

@@ -1,6 +1,5 @@
 """Routes with which an operator reads a sample contract and uploads the office's standard terms."""
 
-import asyncio
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, File, Request, Response
@@ -11,7 +10,7 @@ from services.commission.contract.standard_terms.joining import find_terms_file
 from services.commission.contract.standard_terms.sample import build_sample_contract
 from services.commission.contract.standard_terms.schemas import StandardTermsResponse
 from shared.documents.annexes import MAX_ANNEX_PAGES, prepare_annex
-from shared.documents.rendering import render_pdf
+from shared.documents.rendering import render_pdf_in_thread
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.upload_limits import MAX_DOCUMENT_MEGABYTES, MAX_STANDARD_TERMS_MEGABYTES
@@ -60,5 +59,5 @@ async def upload_standard_terms(
 async def download_sample_contract(act: str, procedure: str, request: Request, caller: OperatorCaller) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
     edition = await handlers.load_edition_with_contract(work, f"{act}/{procedure}", or_bundled=True)
-    content = await asyncio.to_thread(render_pdf, await build_sample_contract(work, edition))
+    content = await render_pdf_in_thread(await build_sample_contract(work, edition))
     return build_pdf_response(content, "sample-contract.pdf")

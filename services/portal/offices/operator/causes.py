@@ -24,11 +24,16 @@ def group_events_by_cause(events: Mapping[str, EventT]) -> dict[str | None, list
 
     `events` is keyed by event id. Each group is in the order of recording.
     """
-    order = {id: at for at, id in enumerate(sorted(events, key=lambda i: (events[i]["recorded_at"], i)))}
+    order = {id: at for at, id in enumerate(sorted(events, key=lambda i: get_recording_order(events[i])))}
     children: dict[str | None, list[EventT]] = {}
     for id in order:
         children.setdefault(_find_parent_event_id(events[id], order), []).append(events[id])
     return children
+
+
+def get_recording_order(event: EventJson) -> tuple[str, str, int]:
+    """The events of one commit have the same time."""
+    return event["recorded_at"], event["stream"], event["version"]
 
 
 def _find_parent_event_id(event: EventJson, order: Mapping[str, int]) -> str | None:

@@ -16,6 +16,7 @@ from services.portal.offices.operator.causes import (
     EventJson,
     extract_trace_id,
     find_trace_or_request_id,
+    get_recording_order,
     group_events_by_cause,
 )
 from services.portal.offices.operator.spans import (
@@ -125,10 +126,10 @@ async def trace_page(visit: PortalRequestContext) -> Response:
     children = group_events_by_cause(events)
     lines = [build_causal_chain(event, children) for event in children[None]]
     problem_count = sum(bool(event["held"] or (event["missing"] and event["late"])) for event in events.values())
-    in_order = sorted(events.values(), key=lambda event: event["recorded_at"])
+    in_order = sorted(events.values(), key=get_recording_order)
     with_events = {event["trace"] for event in in_order}
     requests = (span for span in await fetch_requests_about(visit, number) if span["trace"] not in with_events)
-    eventless = list_one_span_per_trace(span for span in requests if span["failed"] or span["slow"] or span["refusal"])
+    eventless = list_one_span_per_trace(filter(_is_troubled, requests))
     shown, kept = await _choose_trace(visit, in_order, eventless)
     return visit.render_page(
         "offices/operator/trace.html",
@@ -143,6 +144,11 @@ async def trace_page(visit: PortalRequestContext) -> Response:
         eventless=eventless,
         meanwhile=await fetch_work_that_delayed(visit, kept.waterfalls.get(shown)),
     )
+
+
+def _is_troubled(span: SpanResponse) -> bool:
+    """Every signed command is first refused, with the text to sign."""
+    return span["failed"] or span["slow"] or span["refusal"] not in (None, "signature-needed")
 
 
 async def _choose_trace(
