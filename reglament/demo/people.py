@@ -27,8 +27,7 @@ favour and the fourth votes against.
 VILLAGE_OFFICE_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
 """The only roles that demo users get at the local offices of villages and other settlements.
 
-These offices have no commission or council. More roles would also make the access token too large for a browser to
-store.
+These offices have no commission or council.
 """
 
 

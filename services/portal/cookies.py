@@ -1,12 +1,33 @@
-"""Handles the `__Host-` prefix that the names of the portal's cookies have over HTTPS.
+"""Handles values that are too long for one cookie, and the `__Host-` prefix that cookies' names have over HTTPS.
 
-A browser accepts such a cookie only from this very host, so another site of the same domain cannot plant a session.
+A browser accepts a prefixed cookie only from this very host, so another site of the same domain cannot plant a session.
 """
+
+from collections.abc import Mapping
 
 from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 HOST_COOKIE_PREFIX = "__Host-"
+MAX_COOKIE_CHARACTERS = 3900
+"""A browser drops a cookie of more than 4,096 bytes. The token of an official with 50 roles is longer."""
+
+
+def split_cookie(name: str, value: str) -> dict[str, str]:
+    """Spread a value over the cookies `name`, `name-2` and so on. The last one is never full, which marks the end."""
+    starts = range(0, len(value) + 1, MAX_COOKIE_CHARACTERS)
+    return {
+        f"{name}-{number}" if start else name: value[start : start + MAX_COOKIE_CHARACTERS]
+        for number, start in enumerate(starts, 1)
+    }
+
+
+def join_cookie(cookies: Mapping[str, str], name: str) -> str:
+    """Return the value that `split_cookie` has spread, without any parts that are left over from a longer one."""
+    parts = [cookies.get(name, "")]
+    while len(parts[-1]) == MAX_COOKIE_CHARACTERS:
+        parts.append(cookies.get(f"{name}-{len(parts) + 1}", ""))
+    return "".join(parts)
 
 
 def is_https_request(scope: Scope) -> bool:

@@ -1,5 +1,6 @@
 """The user's API session. Its tokens are kept in HttpOnly cookies and refreshed before they expire."""
 
+import re
 import time
 from contextlib import suppress
 
@@ -7,6 +8,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found, read_token_claims
 from services.portal.api_types import EnrolledSessionResponse, SessionTokensResponse
+from services.portal.cookies import split_cookie
 from services.portal.visit import PageHandler, PortalRequestContext
 
 RENEW_BEFORE_EXPIRY_SECONDS = 120
@@ -70,12 +72,14 @@ async def serve_page_with_current_token(visit: PortalRequestContext, page: PageH
 
 def clear_session(visit: PortalRequestContext) -> None:
     visit.api.token, visit.api.is_token_outdated = None, False
-    visit.cookies.update(dict.fromkeys(("session", "renewal", "name", "sought")))
+    further_parts = [name for name in (*visit.request.cookies, *visit.cookies) if re.fullmatch("session-[0-9]+", name)]
+    visit.cookies.update(dict.fromkeys(("session", *further_parts, "renewal", "name", "sought")))
 
 
 def _store_tokens(visit: PortalRequestContext, session: SessionTokens) -> None:
     visit.api.token, visit.api.is_token_outdated = session["token"], False
-    visit.cookies["session"] = (session["token"], _cookie_max_age(visit))
+    for name, part in split_cookie("session", session["token"]).items():
+        visit.cookies[name] = (part, _cookie_max_age(visit))
     visit.cookies["renewal"] = (session["renewal"], _cookie_max_age(visit))
 
 

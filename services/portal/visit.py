@@ -15,7 +15,7 @@ from services.portal import formatting
 from services.portal.api_client import ApiClient, ApiError, TokenClaims, read_token_claims
 from services.portal.api_types import Problem, QueryValue
 from services.portal.compression import compress_long_page
-from services.portal.cookies import HOST_COOKIE_PREFIX, is_https_request
+from services.portal.cookies import HOST_COOKIE_PREFIX, is_https_request, join_cookie
 from services.portal.document_ids import get_document_id
 from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS, ProxiedDownloadResponse
 from services.portal.form_signing import ForgedForm, FormSigner
@@ -108,7 +108,7 @@ class PortalRequestContext:
             ),
         )
         state, browser = request.app.state, request.headers.get("user-agent", "").encode("ascii", "ignore").decode()
-        cookie = request.cookies.get("session", "")
+        cookie = join_cookie(request.cookies, "session")
         token = cookie if ACCESS_TOKEN_PATTERN.fullmatch(cookie) else None
         api = ApiClient(state.http, _api_base_url(request), token, language, browser)
         visit = cls(request, api, state.seal, state.cipher, language)

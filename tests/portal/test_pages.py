@@ -71,6 +71,21 @@ async def test_session_cookies_are_httponly_secure_and_samesite():
     assert all("HttpOnly" in c and "Secure" in c and "SameSite=lax" in c and "Path=/;" in c for c in cookies)
 
 
+async def test_token_of_any_length_fits_into_a_browsers_cookies():
+    session = {"renewal": "r"}
+    api, requests = stub_api(sessions=session, me={"name": "Асель"}, end={})
+    browser = portal_browser(api)
+    for length in (9000, 7800, 3900, 500):
+        session["token"] = fake_token().ljust(length, "x")
+        response = await browser.post("/login", data={"number": "1", "password": "2"})
+        assert max(map(len, response.headers.get_list("set-cookie"))) <= 4096
+        requests.clear()
+        await browser.get("/services")
+        assert {headers["authorization"] for _, _, headers in requests} == {f"Bearer {session['token']}"}
+    await browser.post("/logout")
+    assert [name for name in browser.cookies if name.startswith("session")] == []
+
+
 @pytest.mark.parametrize(("name", "is_accepted"), [("__Host-session", True), ("session", False)])
 async def test_only_a_cookie_of_this_very_host_is_a_session_over_https(name, is_accepted):
     api, requests = stub_api()
