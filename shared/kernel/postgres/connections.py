@@ -61,9 +61,16 @@ async def connect(dsn: str, **settings: str) -> WatchedConnection:
 
 
 async def _open_connection(dsn: str, record_class: type[asyncpg.Record], settings: dict[str, str]) -> WatchedConnection:
-    return await open_watched_connection(
-        dsn,
-        record_class=record_class,
-        command_timeout=QUERY_TIMEOUT_SECONDS,
-        server_settings={**SESSION_SETTINGS, **settings},
-    )
+    """Refuse a standby. After a switchover, a connection to it would stay open when the address moves to the new primary."""
+    try:
+        return await open_watched_connection(
+            dsn,
+            record_class=record_class,
+            command_timeout=QUERY_TIMEOUT_SECONDS,
+            server_settings={**SESSION_SETTINGS, **settings},
+            target_session_attrs="primary",
+        )
+    except asyncpg.TargetServerAttributeNotMatched:
+        raise ConnectionRefusedError(
+            "the PostgreSQL server is a standby; POSTGRES_HOST must lead to the primary"
+        ) from None
