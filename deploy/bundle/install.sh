@@ -98,7 +98,7 @@ install_release() {
             --no-index --no-cache-dir --no-deps --find-links "$target/wheels" --require-hashes -r "$target/requirements.lock" &&
         package=$("$target/bin/python" -I -c 'import sysconfig; print(sysconfig.get_path("purelib"))') &&
         mv "$target/kafka" "$package/deploy/kafka/libs" &&
-        cp -R "$package/deploy/systemd" "$package/deploy/prometheus" "$target" &&
+        cp -R "$package/deploy/systemd" "$package/deploy/nginx" "$package/deploy/prometheus" "$target" &&
         rm -r "$target/wheels" &&
         with_progress "Step 4 of 5: checking" "$target/bin/python" -I -c 'import reglament.embedded.running' &&
         with_progress "Step 5 of 5: writing to the disk" sync -f "$target" && touch "$target/installed" ||
