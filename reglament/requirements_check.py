@@ -25,6 +25,7 @@ from reglament.sms_check import check_sms_gateway
 from reglament.stack.kafka_variables import find_stack_kafka_variables
 from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.postgres import open_postgres
+from reglament.storage.postgres_tools import check_backup_programs
 from reglament.storage.stores import DATABASES
 from shared.address import get_public_base_url
 from shared.contracts.feed_topics import FEED_WRITER
@@ -56,6 +57,7 @@ async def check_requirements(home: Path) -> list[ServerRequirement]:
         try:
             with open_postgres(home) as cluster:
                 requirements += await postgres.check_postgres_requirements(cluster, DATABASES)
+                requirements += await check_backup_programs(cluster)
                 requirements += await check_policies_and_benefit_amounts(cluster)
         except InstallationHomeUnusable as unusable:
             requirements.append(ServerRequirement("PostgreSQL", "installation", False, str(unusable)))

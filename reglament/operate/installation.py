@@ -151,6 +151,9 @@ def restore(
     keys_only: Annotated[
         bool, typer.Option("--keys-only", help="Only create the home folder with the keys. Docker needs this first.")
     ] = False,
+    skip_damaged: Annotated[
+        bool, typer.Option("--skip-damaged-documents", help="Leave out the documents whose file is missing or damaged.")
+    ] = False,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Restore a full backup into a new REGLAMENT_HOME, or restore one service of a stopped installation."""
@@ -160,15 +163,21 @@ def restore(
         raise typer.BadParameter("only a full backup can be checked; leave out --service", param_hint="--check")
     if keys_only and (check or service):
         raise typer.BadParameter("leave out --check and --service", param_hint="--keys-only")
+    if skip_damaged and check:
+        raise typer.BadParameter("a check skips nothing; leave out --check", param_hint="--skip-damaged-documents")
     if keys_only:
         return _restore_keys(source, key, as_json)
     if check:
         return _check_backup(source, key, as_json)
     if service is None:
-        names = run_async_or_exit_on_error(restoring.restore_full_backup(find_data_folder(), source, key), "Restoring")
+        names = run_async_or_exit_on_error(
+            restoring.restore_full_backup(find_data_folder(), source, key, skips_damaged_documents=skip_damaged),
+            "Restoring",
+        )
         return print_result(names, as_json, lambda t: "\n".join(f"restored {name}" for name in t))
     missing = run_async_or_exit_on_error(
-        restoring.restore_service(find_data_folder(), source, service, key), "Restoring"
+        restoring.restore_service(find_data_folder(), source, service, key, skips_damaged_documents=skip_damaged),
+        "Restoring",
     )
     result = {"restored": service, "missing": missing}
     return print_result(

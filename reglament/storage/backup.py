@@ -1,4 +1,4 @@
-"""Back up an installation: one dump per service, and the key vault in a separate folder.
+"""Back up an installation: each service's dump and documents, and the key vault in a separate folder.
 
 Writes to all event stores are blocked while their snapshots are taken. Otherwise one service's dump could hold a copy
 of an event that is missing from the dump of the service that published it. The dumps read these snapshots while work
@@ -11,20 +11,15 @@ import fcntl
 import json
 import os
 import shutil
-import subprocess
-from collections.abc import AsyncIterator, Callable, Iterator, Mapping, Sequence
+from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
-from errno import EINVAL
 from io import BytesIO
 from pathlib import Path
-from subprocess import DEVNULL, PIPE
 from tempfile import TemporaryFile
-from typing import IO
 
 from asyncpg import UndefinedTableError
 from pyrage.x25519 import Recipient
 
-from deploy.postgres.binaries import build_client_command
 from deploy.postgres.provision import PostgresCluster, get_database_name
 from deploy.postgres.requirements import require_connection
 from deploy.postgres.session import open_session
@@ -32,15 +27,18 @@ from reglament.settings import Settings
 from reglament.storage.backup_encryption import (
     BackupOrRestoreError,
     add_encrypted_suffix,
-    encrypt_to_file,
     parse_public_keys,
+    write_backup_file,
 )
+from reglament.storage.day_files import DAY_FILE_PATTERN, flush_to_disk, list_document_paths
+from reglament.storage.document_backup import IS_MIGRATED_FOR_DAY_FILES_SQL, DatabaseSnapshot, DocumentBackup
 from reglament.storage.external_postgres import find_external_postgres, require_no_foreign_databases
 from reglament.storage.home import SECRET_LENGTH_BYTES, parse_demo_flag, read_demo_flag
 from reglament.storage.home_folder import TEMPORARY_FILE_SUFFIX, write_owner_only_file
 from reglament.storage.installation_kind import read_stored_kind
 from reglament.storage.pending_restore import require_no_pending_restore
 from reglament.storage.postgres import open_postgres
+from reglament.storage.postgres_tools import PostgresTools
 from shared.contracts.services import SERVICES
 from shared.identity.tokens import load_private_key
 from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
@@ -52,17 +50,21 @@ STAGING_FOLDER = "unfinished"
 RECORD_BACKUP_SQL = "insert into backups(taken_at, is_encrypted) values($1, $2) on conflict do nothing"
 LOCK_EVENTS_SQL = f"{DISABLE_TIMEOUTS_SQL}; begin; lock table events in exclusive mode"
 BEGIN_SNAPSHOT_SQL = f"{DISABLE_TIMEOUTS_SQL}; begin isolation level repeatable read read only"
-PipeHandler = Callable[[IO[bytes]], None]
 
 
 async def create_backup(
-    home: Path, folder: Path, services: tuple[str, ...] = SERVICES, encrypt_to: Sequence[str] = ()
+    home: Path,
+    folder: Path,
+    services: tuple[str, ...] = SERVICES,
+    encrypt_to: Sequence[str] = (),
+    earlier: Sequence[Path] = (),
 ) -> list[Path]:
-    """Dump the services' databases and return the files. A full backup includes the vault. The installation may be
+    """Dump the services' databases and return the dumps. A full backup includes the vault. The installation may be
     running.
 
     `encrypt_to` holds the public keys for which every file is encrypted. An older backup is replaced only after all
-    files are written. Raises BackupOrRestoreError.
+    files are written. Unchanged documents are taken from it, or from the first of the `earlier` backups of a series.
+    Raises BackupOrRestoreError.
     """
     require_installation(home)
     keys, is_full = parse_public_keys(encrypt_to), set(services) == set(SERVICES)
@@ -76,11 +78,15 @@ async def create_backup(
             await require_no_foreign_databases(home, cluster)
         if is_full:
             await _require_restorable_kind(home, cluster)
+        tools = await PostgresTools.choose_and_warn(cluster)
         with lock_backup_folder(folder), _use_staging_folder(folder) as staging:
-            taken_at, files = await _dump_databases(home, cluster, services, staging, keys)
+            shared = [backup / "services" for backup in earlier or [folder]]
+            documents = DocumentBackup(tools, keys, staging / "services", folder / "services", shared)
+            taken_at, files = await _dump_databases(home, tools, services, staging, documents)
             if is_full:
                 _write_vault_files(home, staging / "vault", keys, taken_at, cluster.database_name_prefix)
             _replace_old_backup_files(staging, folder)
+            documents.delete_replaced_files(services)
             for unencrypted in list_backup_files(folder) if keys else ():
                 unencrypted.unlink(missing_ok=True)
         if is_full:
@@ -117,6 +123,7 @@ def _use_staging_folder(folder: Path) -> Iterator[Path]:
         for file in list_backup_files(staging)
         for path in (file.parent, file, add_encrypted_suffix(file), file.with_suffix(TEMPORARY_FILE_SUFFIX))
     }
+    own.update(list_document_files(staging))
     if other := next((path for path in staging.rglob("*") if path not in own), None):
         raise BackupOrRestoreError(f"a backup would delete {other}; rename {staging}, or choose another folder")
     shutil.rmtree(staging, ignore_errors=True)
@@ -169,9 +176,13 @@ async def record_backup_completed(cluster: PostgresCluster, taken_at: datetime, 
 
 
 def list_backup_files(folder: Path) -> list[Path]:
-    """Return the path of every file that an unencrypted backup may have."""
+    """Return the path of every file that an unencrypted backup may have, apart from its documents."""
     dumps = [folder / "services" / f"{name}.dump" for name in (*SERVICES, "demonstration")]
     return [*(folder / "vault" / name for name in (BACKUP_TIME_FILE, "vault.dump", *SECRET_FILES)), *dumps]
+
+
+def list_document_files(folder: Path) -> list[Path]:
+    return [path for service in SERVICES for path in list_document_paths(folder / "services", service)]
 
 
 def is_encrypted_backup(folder: Path) -> bool:
@@ -193,29 +204,24 @@ def _replace_old_backup_files(staging: Path, folder: Path) -> None:
 
     The timestamp file is deleted first and moved last. Restore requires it, so a half-replaced backup is never
     restored. The new files reach the disk first, so that a power cut cannot lose both backups.
+    The day files are moved before all that, because the old backup ignores those that it does not list.
     """
+    (folder / "services").mkdir(mode=0o700, exist_ok=True)
+    for file in sorted(staging.glob("services/*")):
+        if DAY_FILE_PATTERN.fullmatch(file.name):
+            file.replace(folder / "services" / file.name)
+    flush_to_disk(folder / "services")
     for file in staging.glob("*/*"):
-        _flush_to_disk(file)
+        flush_to_disk(file)
     time_file = next(staging.glob(f"vault/{BACKUP_TIME_FILE}*"), None)
     if time_file:
         (folder / "vault" / time_file.name).unlink(missing_ok=True)
-    for file in sorted(staging.glob("*/*"), key=lambda file: file == time_file):
+    for file in sorted(staging.glob("*/*"), key=lambda file: (file == time_file, file)):
         destination = folder / file.relative_to(staging)
         destination.parent.mkdir(mode=0o700, exist_ok=True)
         file.replace(destination)
-        _flush_to_disk(destination.parent)
-    _flush_to_disk(folder)
-
-
-def _flush_to_disk(path: Path) -> None:
-    descriptor = os.open(path, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)
-    except OSError as error:
-        if error.errno != EINVAL:  # Some network file systems cannot flush a folder.
-            raise
-    finally:
-        os.close(descriptor)
+        flush_to_disk(destination.parent)
+    flush_to_disk(folder)
 
 
 @contextlib.asynccontextmanager
@@ -231,7 +237,7 @@ async def _block_event_writes(cluster: PostgresCluster, services: tuple[str, ...
 
 
 async def _dump_databases(
-    home: Path, cluster: PostgresCluster, services: tuple[str, ...], staging: Path, public_keys: Sequence[Recipient]
+    home: Path, tools: PostgresTools, services: tuple[str, ...], staging: Path, documents: DocumentBackup
 ) -> tuple[datetime, list[Path]]:
     """Dump the databases as of one instant, and return that instant and the files.
 
@@ -241,32 +247,47 @@ async def _dump_databases(
     is_full = set(services) == set(SERVICES)
     names = [*services, *(_list_demo_clock_databases(home) if is_full else ())]
     async with contextlib.AsyncExitStack() as readers:
-        async with _block_event_writes(cluster, services):
+        async with _block_event_writes(tools.cluster, services):
             taken_at = datetime.now(UTC)
             snapshots = {
-                name: await readers.enter_async_context(_hold_database_snapshot(cluster, name)) for name in names
+                name: await readers.enter_async_context(_hold_database_snapshot(tools.cluster, name)) for name in names
             }
-            vault = [_dump_database(cluster, "vault", staging / "vault", public_keys)] if is_full else []
+            vault = [_dump_database(tools, "vault", staging / "vault", documents.public_keys)] if is_full else []
         files = []
         with track_progress("Backing up", len(snapshots), "databases") as progress:
             for name, snapshot in snapshots.items():
                 progress.title = f"Saving {name}"
-                files.append(_dump_database(cluster, name, staging / "services", public_keys, f"--snapshot={snapshot}"))
+                files.append(await _save_snapshot(tools, snapshot, documents))
                 progress.done += 1
                 await asyncio.sleep(0)  # A request to stop takes effect here.
     return taken_at, files + vault
 
 
+async def _save_snapshot(tools: PostgresTools, snapshot: DatabaseSnapshot, documents: DocumentBackup) -> Path:
+    """Write a database's dump and day files, and return the dump.
+
+    A database that an earlier release left unmigrated keeps its documents in the dump, so that this earlier release can
+    restore the backup if the upgrade fails.
+    """
+    options = [f"--snapshot={snapshot.id}"]
+    if has_day_files := await snapshot.connection.fetchval(IS_MIGRATED_FOR_DAY_FILES_SQL):
+        options.append("--exclude-table-data=public.documents")
+    dump = _dump_database(tools, snapshot.name, documents.staging, documents.public_keys, *options)
+    if has_day_files:
+        await documents.save(snapshot)
+    return dump
+
+
 @contextlib.asynccontextmanager
-async def _hold_database_snapshot(cluster: PostgresCluster, name: str) -> AsyncIterator[str]:
-    """Yield the id of a snapshot from which pg_dump can read the database as it is now. Holding it blocks no other work."""
+async def _hold_database_snapshot(cluster: PostgresCluster, name: str) -> AsyncIterator[DatabaseSnapshot]:
+    """Yield a snapshot of the database as it is now. Holding it blocks no other work."""
     async with open_session(cluster.build_database_dsn(get_database_name(name))) as connection:
         await connection.execute(BEGIN_SNAPSHOT_SQL)
-        yield await connection.fetchval("select pg_export_snapshot()")
+        yield DatabaseSnapshot(name, connection, await connection.fetchval("select pg_export_snapshot()"))
 
 
 def _dump_database(
-    cluster: PostgresCluster, name: str, folder: Path, public_keys: Sequence[Recipient], *options: str
+    tools: PostgresTools, name: str, folder: Path, public_keys: Sequence[Recipient], *options: str
 ) -> Path:
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     file = folder / f"{name}.dump"
@@ -274,12 +295,12 @@ def _dump_database(
         "--exclude-schema=views",
         *(f"--exclude-table-data={name}" for name in ("sessions", "challenges", "failed_attempts", "spans")),
     )
-    command = ("pg_dump", cluster.build_database_dsn(get_database_name(name)), "--format=custom", *exclusions, *options)
+    command = ("pg_dump", get_database_name(name), "--format=custom", *exclusions, *options)
     if public_keys:
         file = add_encrypted_suffix(file)
-        run_postgres_tool(*command, read_output=lambda pipe: encrypt_to_file(pipe, file, public_keys))
+        tools.run(*command, read_output=lambda pipe: write_backup_file(pipe, file, public_keys))
     else:
-        run_postgres_tool(*command, f"--file={file}")
+        tools.run(*command, f"--file={file}")
         file.chmod(0o600)
     return file
 
@@ -297,44 +318,6 @@ def _write_vault_files(
     contents[BACKUP_TIME_FILE] = json.dumps({"at": taken_at.isoformat(), "postgres_prefix": prefix}).encode()
     for name, content in contents.items():
         if public_keys:
-            encrypt_to_file(BytesIO(content), add_encrypted_suffix(folder / name), public_keys)
+            write_backup_file(BytesIO(content), add_encrypted_suffix(folder / name), public_keys)
         else:
             write_owner_only_file(folder / name, content.decode())
-
-
-def run_postgres_tool(
-    program: str,
-    dsn: str,
-    *arguments: str,
-    write_input: PipeHandler | None = None,
-    read_output: PipeHandler | None = None,
-) -> None:
-    """Run a PostgreSQL client program, such as pg_dump, against a database. Raises BackupOrRestoreError if it fails.
-
-    `write_input` is called with the program's standard input, and `read_output` with its standard output.
-    """
-    try:
-        command, environment = build_client_command(program, dsn)
-    except FileNotFoundError as missing:
-        raise BackupOrRestoreError(str(missing)) from None
-    with TemporaryFile() as messages:
-        process = subprocess.Popen(
-            [*command, *arguments],
-            env=environment,
-            stdin=PIPE,
-            stdout=PIPE if read_output else DEVNULL,
-            stderr=messages,
-        )
-        try:
-            with process:
-                if write_input and process.stdin:
-                    write_input(process.stdin)
-                if read_output and process.stdout:
-                    read_output(process.stdout)
-        except (BackupOrRestoreError, BrokenPipeError):
-            if not (write_input and process.returncode):  # Otherwise the program's own message names the cause.
-                raise
-        if process.returncode:
-            messages.seek(0)
-            message = messages.read().decode(errors="replace").strip().removeprefix(f"{program}: ")
-            raise BackupOrRestoreError(f"{program}: {message[:500] or 'it was interrupted'}")

@@ -6,7 +6,10 @@ streamed, and their content is never written to disk unencrypted.
 
 import codecs
 import os
+import shutil
 from collections.abc import Sequence
+from contextlib import suppress
+from io import BytesIO
 from pathlib import Path
 from typing import IO
 
@@ -69,14 +72,28 @@ def add_encrypted_suffix(path: Path) -> Path:
     return path.with_name(path.name + ENCRYPTED_SUFFIX)
 
 
-def encrypt_to_file(source: IO[bytes], path: Path, public_keys: Sequence[Recipient]) -> None:
-    """Encrypt a stream into a file that only this user can read. Raises BackupOrRestoreError, as on a full disk."""
+def write_backup_file(source: IO[bytes], path: Path, public_keys: Sequence[Recipient]) -> None:
+    """Write a stream into a file that only this user can read, encrypted if there are keys.
+
+    Raises BackupOrRestoreError, as on a full disk.
+    """
     path.touch(mode=0o600)
     try:
         with path.open("wb") as target:
-            pyrage.encrypt_io(source, target, list(public_keys))
+            if public_keys:
+                pyrage.encrypt_io(source, target, list(public_keys))
+            else:
+                shutil.copyfileobj(source, target)
     except (pyrage.EncryptError, OSError) as error:
         raise BackupOrRestoreError(f"{path} cannot be written: {error}") from None
+
+
+def decrypt_start(start: bytes, secret_keys: Sequence[Identity]) -> bytes:
+    """Decrypt as much as possible of the first bytes of a file that is known to be intact."""
+    content = BytesIO()
+    with suppress(pyrage.DecryptError, OSError):
+        pyrage.decrypt_io(BytesIO(start), content, list(secret_keys))
+    return content.getvalue()
 
 
 def decrypt_file(path: Path, target: IO[bytes], secret_keys: Sequence[Identity]) -> None:

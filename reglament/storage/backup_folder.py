@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shutil
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -10,19 +11,21 @@ from datetime import datetime
 from functools import partial
 from io import BytesIO
 from pathlib import Path
-from typing import NamedTuple, Self
+from typing import IO, NamedTuple, Self
 
 from pyrage.x25519 import Identity
 
-from reglament.storage.backup import BACKUP_TIME_FILE, is_encrypted_backup, run_postgres_tool
+from reglament.storage.backup import BACKUP_TIME_FILE, is_encrypted_backup
 from reglament.storage.backup_encryption import (
     BackupOrRestoreError,
     add_encrypted_suffix,
     decrypt_file,
+    decrypt_start,
     read_secret_keys,
 )
 from reglament.storage.backup_rotation import find_newest_backup
 from reglament.storage.home import parse_demo_flag
+from reglament.storage.postgres_tools import PostgresTools
 
 DUMP_HEADER_BYTES = 200
 VAULT_DATABASE_NAME_PATTERN = re.compile(rb"\0(?P<prefix>\w*)reglament_vault")
@@ -45,9 +48,10 @@ class BackupFolder:
 
     path: Path
     secret_keys: Sequence[Identity] = ()
+    skips_damaged_documents: bool = False
 
     @classmethod
-    def open(cls, path: Path, key_file: Path | None) -> Self:
+    def open(cls, path: Path, key_file: Path | None, *, skips_damaged_documents: bool = False) -> Self:
         """Open the backup in this folder. Raises BackupOrRestoreError if there is none, or if it needs a key."""
         if not path.is_dir():
             raise BackupOrRestoreError(f"there is no folder {path}; name the folder that `reglament backup` wrote")
@@ -64,7 +68,7 @@ class BackupFolder:
             raise BackupOrRestoreError(f"the backup in {path} is encrypted; give its secret key with --key FILE")
         if key_file and not is_encrypted:
             raise BackupOrRestoreError(f"the backup in {path} is not encrypted; if you expect that, leave out --key")
-        return cls(path, read_secret_keys(key_file) if key_file else ())
+        return cls(path, read_secret_keys(key_file) if key_file else (), skips_damaged_documents)
 
     def locate_file(self, name: str) -> Path:
         return add_encrypted_suffix(self.path / name) if self.secret_keys else self.path / name
@@ -80,11 +84,22 @@ class BackupFolder:
             for file in files if self.secret_keys else ():
                 decrypt_file(file, nowhere, self.secret_keys)
 
+    def copy_content(self, file: Path, target: IO[bytes]) -> None:
+        if self.secret_keys:
+            decrypt_file(file, target, self.secret_keys)
+        else:
+            with file.open("rb") as source:
+                shutil.copyfileobj(source, target)
+
     def read_file(self, name: str) -> bytes:
-        if not self.secret_keys:
-            return self.locate_file(name).read_bytes()
-        decrypt_file(self.locate_file(name), content := BytesIO(), self.secret_keys)
+        self.copy_content(self.locate_file(name), content := BytesIO())
         return content.getvalue()
+
+    def read_start(self, name: str, size: int) -> bytes:
+        """Return about the first `size` bytes of a file that has passed `require_intact_files`."""
+        with self.locate_file(name).open("rb") as file:
+            start = file.read(size)
+        return decrypt_start(start, self.secret_keys) if self.secret_keys else start
 
     def read_description(self) -> BackupDescription:
         """Read the description of a full backup. Raises BackupOrRestoreError if it is damaged."""
@@ -107,7 +122,7 @@ class BackupFolder:
                 return name["prefix"].decode()
         return ""
 
-    def restore_dump(self, name: str, dsn: str) -> None:
+    def restore_dump(self, name: str, tools: PostgresTools, database: str) -> None:
         """Load a dump into a database. Raises BackupOrRestoreError."""
         file = self.locate_file(name)
         if not self.secret_keys:
@@ -115,6 +130,6 @@ class BackupFolder:
         else:
             arguments, write_input = [], partial(decrypt_file, file, secret_keys=self.secret_keys)
         try:
-            run_postgres_tool("pg_restore", dsn, "--exit-on-error", *arguments, write_input=write_input)
+            tools.run("pg_restore", database, "--exit-on-error", *arguments, write_input=write_input)
         except BackupOrRestoreError as error:
             raise BackupOrRestoreError(f"{file} cannot be restored: {error}") from None

@@ -18,6 +18,7 @@ from reglament.storage.backup import (
     STAGING_FOLDER,
     create_backup,
     list_backup_files,
+    list_document_files,
     lock_backup_folder,
     require_installation,
 )
@@ -50,10 +51,15 @@ async def create_backup_and_delete_oldest(
         new = folder / datetime.now(UTC).strftime(FOLDER_NAME_FORMAT)
         if new.exists():
             raise BackupOrRestoreError(f"{new} exists already; try again in a second")
+        earlier = [backup for backup in _list_backups(folder) if _read_owning_installation_id(backup) == owner.encode()]
+        finished = [backup for backup in earlier if _did_backup_run_to_end(backup)]
+        for backup in earlier:
+            if os.access(backup / STAGING_FOLDER, os.F_OK) and not _has_all_backup_files(backup):
+                _delete_backup(backup)  # A killed backup may take the room that this one needs.
         new.mkdir(mode=0o700)
         try:
             (new / BACKUP_OWNER_ID_FILE).write_text(owner)
-            files = await create_backup(home, new, encrypt_to=encrypt_to)
+            files = await create_backup(home, new, encrypt_to=encrypt_to, earlier=finished)
         except BaseException:
             if not _has_all_backup_files(new):
                 _delete_backup(new)
@@ -154,7 +160,7 @@ def _is_non_empty_file(file: Path) -> bool:
 def _delete_backup(backup: Path) -> None:
     """Delete a backup's own files, and the folders that are empty afterwards. Links to other folders are not followed."""
     for root in (backup / STAGING_FOLDER, backup):
-        for file in list_backup_files(root):
+        for file in (*list_document_files(root), *list_backup_files(root)):
             if not (root.is_symlink() or file.parent.is_symlink()):
                 file.unlink(missing_ok=True)
                 add_encrypted_suffix(file).unlink(missing_ok=True)

@@ -24,6 +24,7 @@ from reglament.storage import stores
 from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES, are_secrets_intact, record_backup_completed
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
+from reglament.storage.document_restore import find_intact_day_files, load_day_files
 from reglament.storage.external_postgres import (
     claim_databases_for_installation,
     find_external_postgres,
@@ -37,6 +38,7 @@ from reglament.storage.moved_stores import reapply_personal_data_erasures, repai
 from reglament.storage.passwords import SECRETS_FOLDER, write_secret
 from reglament.storage.pending_restore import PENDING_RESTORE_FILE, is_restore_pending, require_no_pending_restore
 from reglament.storage.postgres import open_postgres
+from reglament.storage.postgres_tools import PostgresTools
 from shared.contracts.topics import READERS, SERVICES
 from shared.progress import track_progress
 from shared.texts.bundled_yaml import load_bundled_yaml
@@ -46,7 +48,9 @@ RESET_DELIVERY_CHECKPOINTS_SQL = "delete from cursors where name = $1 or name li
 SELECT_CONNECTED_ROLE_SQL = "select min(usename::text) from pg_stat_activity where usename = any($1::text[])"
 
 
-async def restore_full_backup(home: Path, folder: Path, key_file: Path | None = None) -> list[str]:
+async def restore_full_backup(
+    home: Path, folder: Path, key_file: Path | None = None, *, skips_damaged_documents: bool = False
+) -> list[str]:
     """Create a new installation in `home` from a full backup, and return the names of the restored databases.
 
     The databases go into `home`, or onto the server in POSTGRES_HOST. In the second case, `home` may come from
@@ -56,7 +60,7 @@ async def restore_full_backup(home: Path, folder: Path, key_file: Path | None = 
         require_no_pending_restore(home)
     has_keys = is_restore_pending(home)
     home = home if has_keys else _resolve_empty_data_folder(home)
-    backup = BackupFolder.open(folder, key_file)
+    backup = BackupFolder.open(folder, key_file, skips_damaged_documents=skips_damaged_documents)
     files = find_restorable_dumps(backup)
     if has_keys:
         _require_keys_of_backup(backup, home)
@@ -105,14 +109,17 @@ def _require_keys_of_backup(backup: BackupFolder, home: Path) -> None:
         )
 
 
-async def restore_service(home: Path, folder: Path, service: str, key_file: Path | None = None) -> int:
+async def restore_service(
+    home: Path, folder: Path, service: str, key_file: Path | None = None, *, skips_damaged_documents: bool = False
+) -> int:
     """Restore one service's database in a stopped installation. Raises BackupOrRestoreError.
 
     Return the number of lost events: public events of this service that are missing from the backup, although other
     services have copies. If there are any, the service refuses commands. The old database is dropped only after the new
     one is complete.
     """
-    backup, file = BackupFolder.open(folder, key_file), f"services/{service}.dump"
+    backup = BackupFolder.open(folder, key_file, skips_damaged_documents=skips_damaged_documents)
+    file = f"services/{service}.dump"
     if not backup.locate_file(file).exists():
         raise BackupOrRestoreError(f"the backup holds no {service}; missing: {backup.locate_file(file)}")
     backup.require_intact_files([file])
@@ -162,6 +169,8 @@ async def _replace_database(
     postgres: PostgresCluster, service: str, backup: BackupFolder, file: str, is_demo: bool
 ) -> None:
     """Restore the dump into a new database, then swap it with the old one in a single transaction."""
+    tools = await PostgresTools.choose_and_warn(postgres)
+    day_files = await find_intact_day_files(backup, service)
     prefix, owner = postgres.database_name_prefix, get_owner_role(service)
     restored = get_database_name(f"{service}_restored")
     name, staging, old = (prefix + get_database_name(service + end) for end in ("", "_restored", "_replaced"))
@@ -170,8 +179,9 @@ async def _replace_database(
             await admin.execute(f"drop database if exists {leftover}")
         await admin.execute(CREATE_DATABASE_SQL.format(name=staging, owner=prefix + owner))
         try:
-            backup.restore_dump(file, postgres.build_database_dsn(restored))
+            backup.restore_dump(file, tools, restored)
             await _require_dump_of_same_kind(backup, file, postgres.build_database_dsn(restored), is_demo)
+            await load_day_files(backup, day_files, tools, restored)
             await repair_event_store_after_cluster_move(postgres.build_database_dsn(restored, owner), prefix + service)
         except BaseException:
             await _drop_unfinished_databases(admin, [staging])
@@ -249,12 +259,15 @@ def restore_secrets(backup: BackupFolder, home: Path) -> None:
 async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, files: dict[str, str], home: Path) -> None:
     """Create the databases of `home` from the dumps. Raises BackupOrRestoreError, and then leaves no database."""
     _require_same_database_prefix(backup, cluster)
+    tools = await PostgresTools.choose_and_warn(cluster)
     async with _drop_databases_on_failure(cluster):
+        day_files = {service: await find_intact_day_files(backup, service) for service in SERVICES}
         await stores.create_databases(cluster)
         with track_progress("Restoring", len(files), "databases") as progress:
             for name, file in files.items():
                 progress.title = f"Restoring {name}"
-                backup.restore_dump(file, cluster.build_database_dsn(get_database_name(name)))
+                backup.restore_dump(file, tools, get_database_name(name))
+                await load_day_files(backup, day_files.get(name, ()), tools, get_database_name(name))
                 progress.done += 1
         await _settle_restored_kind(cluster, backup, files, home)
         for service in SERVICES:

@@ -22,6 +22,7 @@ KERNEL_MIGRATIONS = [
     "kernel/0008_unconfirmed_certificates.sql",
     "kernel/0009_agencies_in_openings.sql",
     "kernel/0010_spans.sql",
+    "kernel/0011_documents_by_time.sql",
     "kernel/0012_prepared_read_models.sql",
 ]
 

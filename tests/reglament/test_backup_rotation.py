@@ -77,7 +77,7 @@ def test_files_of_others_are_never_deleted(tmp_path: Path) -> None:
 async def test_failed_backup_deletes_nothing_and_leaves_nothing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    async def write_files(home: Path, folder: Path, encrypt_to: object) -> list[Path]:
+    async def write_files(home: Path, folder: Path, **_: object) -> list[Path]:
         owner = (folder / BACKUP_OWNER_ID_FILE).read_text()
         earlier.extend(write_backup(folder.parent, day, owner) for day in (1, 2))
         with pytest.raises(BackupOrRestoreError, match=r"another backup into .* is running"):
@@ -97,7 +97,7 @@ async def test_failed_backup_deletes_nothing_and_leaves_nothing(
 async def test_clone_never_deletes_the_backups_of_its_original(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], clone: str
 ) -> None:
-    async def write_files(home: Path, folder: Path, encrypt_to: object) -> list[Path]:
+    async def write_files(home: Path, folder: Path, **_: object) -> list[Path]:
         (folder / "vault").mkdir()
         return [shutil.copy(home / name, folder / "vault") for name in SECRET_FILES]
 

@@ -6,6 +6,7 @@ import subprocess
 import tempfile
 from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 import pytest
 from typer.testing import CliRunner, Result
@@ -15,9 +16,10 @@ from deploy.postgres.provision import get_database_name
 from deploy.postgres.session import open_session
 from reglament.cli import app
 from reglament.storage import stores
-from reglament.storage.backup import SECRET_FILES, create_backup, lock_backup_folder, run_postgres_tool
+from reglament.storage.backup import SECRET_FILES, create_backup, lock_backup_folder
 from reglament.storage.backup_encryption import BackupOrRestoreError, create_key_file, read_secret_keys
 from reglament.storage.home import InstallationHome
+from reglament.storage.postgres_tools import PostgresTools
 from reglament.storage.restore import restore_full_backup, restore_service
 from shared.contracts.services import SERVICES
 from tests.support.stores import run_postgres_without_fsync
@@ -29,6 +31,8 @@ INSERT_SCAN_SQL = (
     "insert into documents(person, digest, media_type, size, sealed) select gen_random_uuid(), 'd', 'image/png', 1,"
     " string_agg(sha256(n::text::bytea), '') from generate_series(1, 10000) n"
 )
+ENLARGE_DUMP_SQL = "create table filler as select sha256(n::text::bytea) from generate_series(1, 70000) n"
+"""Makes the dump longer than the part in which a restore looks for its table of contents."""
 
 
 def run_reglament(home: Path, *arguments: object) -> Result:
@@ -59,6 +63,7 @@ async def kept(tmp_path_factory: pytest.TempPathFactory) -> Path:
         await stores.prepare_databases(postgres, home.demonstration)
         async with open_session(postgres.build_database_dsn(get_database_name("intake"))) as connection:
             await connection.execute(INSERT_SCAN_SQL)
+            await connection.execute(ENLARGE_DUMP_SQL)
         await create_backup(home.path, folder / "plain")
         shutil.copytree(folder / "plain", folder / "backup")
         public_keys = [create_key_file(folder / "spare-key"), create_key_file(folder / "key")]
@@ -79,7 +84,7 @@ def cut_after_whole_chunk(content: bytes) -> bytes:
 class TestEncryptedBackup:
     def test_no_file_is_left_unencrypted(self, kept: Path) -> None:
         files = list_files(kept / "backup")
-        assert [file.name for file in files] == [f"{file.name}.age" for file in list_files(kept / "plain")]
+        assert [file.suffixes[-1] for file in files] == [".age"] * len(list_files(kept / "plain"))
         assert all(file.read_bytes().startswith(AGE_HEADER) for file in files)
 
     async def test_restore_brings_back_data_and_secrets(self, kept: Path, tmp_path: Path) -> None:
@@ -131,6 +136,7 @@ class TestEncryptedBackup:
     )
     def test_cut_or_changed_file_is_named(self, kept: Path, tmp_path: Path, damage: Callable[[bytes], bytes]) -> None:
         file = shutil.copytree(kept / "backup", tmp_path / "backup") / "services" / "intake.dump.age"
+        assert file.stat().st_size > AGE_CHUNK_BYTES
         file.write_bytes(damage(file.read_bytes()))
         result = run_reglament(tmp_path / "new", "restore", tmp_path / "backup", "--key", kept / "key")
         assert f"{file} is cut off or was changed" in result.stderr
@@ -211,14 +217,16 @@ def test_backup_folder_must_be_a_folder_that_no_other_backup_is_using(tmp_path: 
 async def test_work_goes_on_during_the_dumps_and_stays_out_of_them(
     kept: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def write_then_dump(program: str, dsn: str, *arguments: str) -> None:
-        if get_database_name("intake") in dsn:
+    run = PostgresTools.run
+
+    def write_then_dump(tools: PostgresTools, program: str, database: str, *arguments: str, **pipes: Any) -> None:
+        if database == get_database_name("intake") and program == "pg_dump":
             work = "begin; lock table events in row exclusive mode nowait; delete from documents; commit"
-            run_postgres_tool("psql", dsn, f"--command={work}")
-        run_postgres_tool(program, dsn, *arguments)
+            run(tools, "psql", database, f"--command={work}")
+        run(tools, program, database, *arguments, **pipes)
 
     copy_home(kept / "home", tmp_path / "home")
-    monkeypatch.setattr("reglament.storage.backup.run_postgres_tool", write_then_dump)
+    monkeypatch.setattr(PostgresTools, "run", write_then_dump)
     await create_backup(tmp_path / "home", tmp_path / "backup", (*SERVICES, "intake"))  # --service may be repeated.
     assert await read_scan_digest(tmp_path / "home") == "None"
     await restore_service(tmp_path / "home", tmp_path / "backup", "intake")

@@ -12,12 +12,11 @@ from starlette.responses import JSONResponse
 from starlette.types import Receive, Scope, Send
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.session import open_session
 from reglament.foreground import PortUnavailable, bind_port
 from reglament.http_server import bind_socket, serve_app
 from reglament.settings import Settings
 from reglament.stack.start import prepare_container_secrets
-from reglament.storage.backup import run_postgres_tool
+from reglament.storage.postgres_tools import PostgresTools
 from shared.address import build_listener_url
 from shared.environment import ConfigurationError
 from tests.faults.stack import StackProcess
@@ -104,10 +103,8 @@ def test_address_of_no_interface_is_blamed_on_host(monkeypatch: pytest.MonkeyPat
 @pytest.mark.parametrize("host", ["::1", "[::1]"])
 async def test_driver_and_pg_dump_reach_postgres_on_ipv6(host: str, embedded_postgres: EmbeddedPostgres) -> None:
     async with run_proxy(PostgresProxy(embedded_postgres), "::1") as port:
-        dsn = Settings(postgres_host=host, postgres_port=port).build_database_dsn("postgres")
-        async with open_session(dsn) as connection:
-            assert await connection.fetchval("select true")
-        await asyncio.to_thread(run_postgres_tool, "pg_dump", dsn, "--schema-only")
+        tools = await PostgresTools.choose(Settings(postgres_host=host, postgres_port=port))
+        await asyncio.to_thread(tools.run, "pg_dump", "postgres", "--schema-only")
 
 
 @needs_ipv6

@@ -1,0 +1,81 @@
+"""Check a backup's day files, and load them into a restored database."""
+
+import asyncio
+import json
+import sys
+from collections.abc import Iterator, Sequence
+from functools import partial
+from pathlib import Path
+
+from reglament.storage.backup_encryption import BackupOrRestoreError
+from reglament.storage.backup_folder import BackupFolder
+from reglament.storage.day_files import BYTES_PER_MEGABYTE, DAY_LIST_SUFFIX, DayFile, list_day_files
+from reglament.storage.postgres_tools import PSQL_OPTIONS, PostgresTools
+from shared.progress import track_progress
+
+MAX_DUMP_CONTENTS_BYTES = 2_000_000
+"""A dump begins with its table of contents, which is not compressed and is much shorter than this."""
+LOAD_DAY_SQL = "copy documents from stdin (format binary)"
+DAMAGED_DOCUMENTS_ADVICE = (
+    "use another copy of the backup, or add --skip-damaged-documents to restore it without the documents of these days"
+)
+MAX_NAMED_FILES = 10
+
+
+async def find_intact_day_files(backup: BackupFolder, service: str) -> list[DayFile]:
+    """Return the day files that belong to a service's dump. Raises BackupOrRestoreError if one is missing or damaged."""
+    labels = _read_day_list(backup, service)
+    folder = backup.path / "services"
+    present = [file for file in list_day_files(folder, service) if file.label in labels]
+    intact = {}
+    for file in _track_files(f"Checking the documents of {service}", present):
+        if file.is_intact():
+            intact[file.label] = file
+        await asyncio.sleep(0)  # A request to stop takes effect here.
+    paths = {file.label: file.path for file in present}
+    problems = [_describe_loss(folder, label, paths.get(label)) for label in sorted(labels - intact.keys())]
+    if problems and not backup.skips_damaged_documents:
+        summary = f"unusable files of {service}: {len(problems)} of {len(labels)}; {DAMAGED_DOCUMENTS_ADVICE}"
+        raise BackupOrRestoreError("\n".join([*problems[:MAX_NAMED_FILES], summary]))
+    sys.stderr.writelines(f"warning: {problem}, so its documents are not restored\n" for problem in problems)
+    return list(intact.values())
+
+
+async def load_day_files(backup: BackupFolder, files: Sequence[DayFile], tools: PostgresTools, database: str) -> None:
+    """Add the documents to a database whose dump has been restored. Raises BackupOrRestoreError."""
+    for file in _track_files("Restoring documents", files):
+        write_rows = partial(backup.copy_content, file.path)
+        try:
+            tools.run("psql", database, *PSQL_OPTIONS, f"--command={LOAD_DAY_SQL}", write_input=write_rows)
+        except BackupOrRestoreError as error:
+            raise BackupOrRestoreError(f"{file.path} cannot be restored: {error}") from None
+        await asyncio.sleep(0)
+
+
+def _read_day_list(backup: BackupFolder, service: str) -> set[str]:
+    """Return the labels of a service's day files, or none if its dump holds the documents, as an earlier release's does.
+
+    Only the dump can tell which it is. Otherwise a lost list would look like an earlier release's backup.
+    """
+    contents = backup.read_start(f"services/{service}.dump", MAX_DUMP_CONTENTS_BYTES)
+    if b"COPY public.documents (" in contents or b"CREATE TABLE public.documents (" not in contents:
+        return set()
+    name = f"services/{service}{DAY_LIST_SUFFIX}"
+    backup.require_intact_files([name])
+    try:
+        return set(json.loads(backup.read_file(name)))
+    except (ValueError, TypeError):
+        raise BackupOrRestoreError(f"{backup.locate_file(name)} is damaged; use another copy of the backup") from None
+
+
+def _describe_loss(folder: Path, label: str, damaged: Path | None) -> str:
+    return f"{damaged} is cut off or was changed" if damaged else f"{folder}/{label}.* is missing"
+
+
+def _track_files(title: str, files: Sequence[DayFile]) -> Iterator[DayFile]:
+    done_bytes = 0
+    with track_progress(title, sum(file.size for file in files) // BYTES_PER_MEGABYTE, "MB") as progress:
+        for file in files:
+            yield file
+            done_bytes += file.size
+            progress.done = done_bytes // BYTES_PER_MEGABYTE
