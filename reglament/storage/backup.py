@@ -293,7 +293,10 @@ def _dump_database(
     file = folder / f"{name}.dump"
     exclusions = (
         "--exclude-schema=views",
-        *(f"--exclude-table-data={name}" for name in ("sessions", "challenges", "failed_attempts", "spans")),
+        *(
+            f"--exclude-table-data={name}"
+            for name in ("sessions", "challenges", "failed_attempts", "spans", "views_next.*")
+        ),
     )
     command = ("pg_dump", get_database_name(name), "--format=custom", *exclusions, *options)
     if public_keys:
