@@ -12,8 +12,9 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from tests.benchmarks.case_copies import ID_COLUMN_NAMES, LIST_READ_MODEL_COLUMNS_SQL, connect_to_service
 from tests.journeys.installation import CASE_SERVICES
 
-COPIES_PER_TRANSACTION = 100
-LIST_ENDED_CASES_SQL = "select array_agg(subject) from views.register where outcome <> 'running'"
+COPIES_PER_TRANSACTION = 10
+LIST_ENDED_CASES_SQL = """select array_agg(subject) from views.register
+  where outcome in ('granted', 'refused') and provider = 'sozak-social'"""
 EVENT_COLUMNS = "tx, id, stream, version, subject, type, data, meta, at, origin"
 EMPTIED_COLUMNS = {("cabinet", "state"), ("cabinet", "messages"), ("docket", "shown")}
 COPIES_SQL = (
@@ -30,8 +31,8 @@ COPY_EVENTS_SQL = f"""insert into events({EVENT_COLUMNS})
 TABLE_BYTES_SQL = "select relname = 'documents', sum(pg_total_relation_size(relid)) from pg_stat_user_tables group by 1"
 
 
-async def store_copies(postgres: EmbeddedPostgres, case_count: int) -> None:
-    """Add at least this many copies of the ended cases."""
+async def store_copies(postgres: EmbeddedPostgres, case_count: int) -> list[str]:
+    """Add at least this many copies of the granted and refused cases, and return the originals."""
     intake = await connect_to_service(postgres, "intake")
     try:
         originals = await intake.fetchval(LIST_ENDED_CASES_SQL)
@@ -39,6 +40,7 @@ async def store_copies(postgres: EmbeddedPostgres, case_count: int) -> None:
         await intake.close()
     copies = -(-case_count // len(originals))
     await asyncio.gather(*(_copy_cases(postgres, service, originals, copies) for service in CASE_SERVICES))
+    return originals
 
 
 async def _copy_cases(postgres: EmbeddedPostgres, service: str, originals: list[str], copies: int) -> None:

@@ -8,6 +8,7 @@ from uuid import uuid4
 
 import httpx
 
+from reglament.client.client import Client
 from shared.identity.roles import Role
 
 RELOADED = "reloaded"
@@ -19,6 +20,11 @@ class Official:
     role: Role
     browser: httpx.AsyncClient
     running_reloads: int = 0
+
+    @property
+    def api(self) -> Client:
+        """Unlike `send_command`, this client retries."""
+        return Client(self.browser, self.browser.cookies["session"])
 
     async def open_page(self, path: str, form: dict[str, str] | None = None) -> None:
         """Load a page. Only a form may redirect, so that being sent to the login page counts as an error."""

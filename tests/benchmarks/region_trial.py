@@ -11,6 +11,7 @@ from random import Random
 
 import httpx
 
+from reglament.client.client import Answered
 from tests.benchmarks.framework import percentile
 from tests.benchmarks.region_browser import RELOADED
 from tests.benchmarks.region_day import COMMAND_MIX, PAGE_MIX, RequestSender, WorkingDay
@@ -18,7 +19,7 @@ from tests.benchmarks.region_day import COMMAND_MIX, PAGE_MIX, RequestSender, Wo
 PAGE_LIMIT_SECONDS = 1.0
 PERCENTILE = 0.99
 CABINET_TIMEOUT_SECONDS = 10.0
-RATE_PRECISION = 1.1
+RATE_PRECISION = 1.2
 RATE_STEP = 1.4
 PAGE_SHARE = sum(share for share, _ in PAGE_MIX.values()) / sum(share for share, _ in (PAGE_MIX | COMMAND_MIX).values())
 
@@ -34,6 +35,7 @@ class Trial:
     errors: Counter[str] = field(default_factory=Counter)
     slow_pages: int = 0
     reloads: int = 0
+    pay_run_seconds: float | None = None
     duration_seconds: float = 0
     cpu_milliseconds: Counter[str] = field(default_factory=Counter)
     generator_cpu_milliseconds: float = 0
@@ -64,7 +66,12 @@ class Trial:
                 self.cabinet_seconds.append(time.perf_counter() - due_at)
         except httpx.HTTPStatusError as error:
             self.errors[f"{send.__name__} got {error.response.status_code}"] += 1
-        except (httpx.TransportError, TimeoutError, IndexError) as error:  # IndexError: the earlier commands are stuck.
+        except (
+            Answered,
+            httpx.TransportError,
+            TimeoutError,
+            IndexError,
+        ) as error:  # IndexError: the earlier commands are stuck.
             self.errors[f"{send.__name__} raised {type(error).__name__}"] += 1
 
 
