@@ -320,7 +320,7 @@ async def test_order_is_paid_by_the_accountant_or_the_treasury(
 
     assert await count_rows(first_reader) == 1
     order = await office.find("treasury", build_contract_order_path(grant.player.world.cases["A"].id))
-    assert [line.get("sent_back", False) for line in order["items"]] == [accountant_pays]
+    assert len(order["items"]) == (not accountant_pays)
     assert await count_rows("official") == accountant_pays
 
 

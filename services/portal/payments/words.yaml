@@ -216,7 +216,7 @@ grants-record-signature: {kk: "Қағаздағы қолдарды жазу", ru
 grants-record-contract-payment: {kk: "Төлемдерді жазу", ru: "Записать выплаты", en: "Record the payments"}
 grants-confirm-request: {kk: "Жазбаларды растау", ru: "Подтвердить записи", en: "Confirm the entries"}
 grants-orders: {kk: "Бухгалтерге арналған кесте", ru: "Таблица для бухгалтера", en: "The accountant's table"}
-grants-orders-how: {kk: "Төлем жазылғанша тапсырма кестеде қалады. Бұрын жүктелгені белгіленеді, оны қазынашылық бағдарламасы төлемейді.", ru: "Поручение остаётся в ней, пока выплата не записана. Уже скачанные помечены, и программа казначейства их не оплатит.", en: "An order stays in it until its payment is recorded. Those downloaded before are marked, and a treasury's program does not pay them."}
+grants-orders-how: {kk: "Төлем жазылғанша тапсырма кестеде қалады. Бұрын жүктелгені белгіленеді. Жүктелген тапсырма қазынашылық бағдарламасына берілмейді.", ru: "Поручение остаётся в ней, пока выплата не записана. Уже скачанные помечены. Скачанное поручение программа казначейства не получит.", en: "An order stays in it until its payment is recorded. Those downloaded before are marked. A treasury's program does not get a downloaded order."}
 grants-project: {kk: "Жоба", ru: "Проект", en: "Project"}
 grants-state: {kk: "Жағдайы", ru: "Состояние", en: "State"}
 grants-debt: {kk: "Берешек", ru: "Долг", en: "Owed"}

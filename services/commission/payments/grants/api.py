@@ -1,6 +1,7 @@
 """Routes to read the table of a call's grants and to download its workbooks."""
 
 import asyncio
+from functools import partial
 from typing import Annotated, get_args
 
 from fastapi import APIRouter, Depends, Query, Request, Response
@@ -15,11 +16,14 @@ from services.commission.benefits.grant_budget.calls import (
 from services.commission.payments.grants import queries, workbooks
 from services.commission.payments.grants.projections import CALL_APPLICATIONS_PROJECTION
 from services.commission.payments.grants.schemas import CallGrantsResponse, GrantStage, OtherStage
+from services.commission.payments.order.takers import take_order
 from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part
+from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Cursor, PageSize, decode_cursor, encode_cursor
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
+from shared.web.command_execution import get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.commands import FilterText
 from shared.web.language import RequestLanguage
@@ -85,12 +89,23 @@ async def download_call_workbook(
 async def download_orders_to_pay(
     key: CallKey, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> Response:
-    """An order is left out if it is withheld, a treasury has fetched it, or an entry waits for a second official."""
+    """An order is left out if it is withheld, a treasury has fetched it, or an entry waits for a second official.
+
+    An executor's or a head's download gives the orders to the accountant, so that no treasury gets them.
+    """
     work, call = await _open_call(request, caller, key, CasePart.BANK_ACCOUNTS)
     orders = await queries.list_orders_to_pay(work, call)
+    provider = call.edition.procedure.provider.code
+    if any(caller.has_role(role, provider=provider) for role in (Role.EXECUTOR, Role.HEAD)):
+        orders = [one for one in orders if await _take_for_accountant(request, work, one)]
     await log_data_access(request, caller, {one.money.case.application for one in orders})
     content = await asyncio.to_thread(workbooks.write_orders_workbook, orders, language)
     return _serve_workbook(content, "orders-to-pay.xlsx")
+
+
+async def _take_for_accountant(request: Request, work: UnitOfWork, one: queries.OrderToPay) -> bool:
+    take = partial(take_order, application=one.money.case.application, number=one.order.number, taker="accountant")
+    return (await get_service_node(request).execute_command(take, work.actor)).result == "accountant"
 
 
 async def _open_call(

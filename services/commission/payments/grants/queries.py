@@ -14,7 +14,7 @@ from services.commission.contract.values import ContractOrder
 from services.commission.payments.contract.money import ContractMoney, load_money_of_listed_contracts
 from services.commission.payments.grants.projections import PAGE_SQL, TOTALS_SQL
 from services.commission.payments.grants.schemas import CallGrant, GrantStage, GrantStageTotal
-from services.commission.payments.order.takers import fetch_last_downloads, fetch_last_readings, was_order_taken
+from services.commission.payments.order.takers import TakenOrder
 from shared.case.case import Case
 from shared.case.excerpts import load_case_excerpts
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -22,9 +22,17 @@ from shared.procedure.display_names import get_participant_title
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
+LAST_READINGS_SQL = """select (person ->> 'application')::uuid, max((data::jsonb ->> 'happened_at')::timestamptz)
+  from events, jsonb_array_elements(data::jsonb -> 'people') person
+  where type = 'PaymentOrderRead' and (person ->> 'application')::uuid = any($1::uuid[]) group by 1"""
+"""Selects when a treasury's program last fetched an order of each of these applications.
+
+Earlier releases recorded no `TakenOrder`.
+"""
+
 
 class OrderToPay(NamedTuple):
-    """`downloaded_at` is when the accountant's table last had this order, as the access log knows."""
+    """`downloaded_at` is when the accountant's table first had this order, if it had."""
 
     money: ContractMoney
     order: ContractOrder
@@ -82,26 +90,21 @@ async def list_orders_to_pay(work: UnitOfWork, call: LatestCallDefinition) -> li
     """Return the orders without an outcome, as they are now.
 
     A contract with an unconfirmed entry is left out, because that may be its payment or a new account. So is an order
-    that a treasury fetched first, because it pays that order itself.
+    that a treasury has taken, because it pays that order itself.
     """
     rows = await work.store.pool.fetch(PAGE_SQL, *call.key, ["to-pay"], "", None)
     unconfirmed = await _find_cases_with_unconfirmed_entry(work, call)
     applications = [one for row in rows if (one := UUID(row["subject"])) not in unconfirmed]
-    contracts = await load_money_of_listed_contracts(work, applications)
-    downloads = await fetch_last_downloads(work, applications)
-    readings = await fetch_last_readings(work, applications)
-    return [
-        _add_last_download(money, state.order, downloads.get(money.case.application))
-        for money in contracts
-        for state in money.balance.orders.values()
-        if state.outcome is None and not money.is_withheld(state)
-        if was_order_taken(state.order, downloads.get(money.case.application))
-        or not was_order_taken(state.order, readings.get(money.case.application))
-    ]
-
-
-def _add_last_download(money: ContractMoney, order: ContractOrder, at: datetime | None) -> OrderToPay:
-    return OrderToPay(money, order, at if was_order_taken(order, at) else None)
+    fetched_at = {row[0]: row[1] for row in await work.store.pool.fetch(LAST_READINGS_SQL, applications)}
+    orders = []
+    for money in await load_money_of_listed_contracts(work, applications):
+        application, fetched = money.case.application, fetched_at.get(money.case.application)
+        for state in money.balance.orders.values():
+            taken = await work.find_aggregate(TakenOrder, TakenOrder.create_id(application, state.order.number))
+            is_treasurys = taken.taker == "treasury" if taken else fetched and fetched >= state.order.at
+            if not (state.outcome or money.is_withheld(state) or is_treasurys):
+                orders.append(OrderToPay(money, state.order, taken.at if taken else None))
+    return orders
 
 
 async def _find_cases_with_unconfirmed_entry(work: UnitOfWork, call: LatestCallDefinition) -> set[UUID | None]:

@@ -14,7 +14,7 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.api import EntitlementId, OfficialOrAuditorCaller
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.payments.order import handlers, schemas
-from services.commission.payments.order.contracts import load_payment_order_for_contract
+from services.commission.payments.order.contracts import ContractOrderLineSource, load_payment_order_for_contract
 from services.commission.payments.order.lines import (
     PaymentOrder,
     PaymentOrderLine,
@@ -24,6 +24,7 @@ from services.commission.payments.order.lines import (
 )
 from services.commission.payments.order.pay_lists import load_payment_order_for_pay_list
 from services.commission.payments.order.recipient_lists import load_payment_order_for_recipient_list
+from services.commission.payments.order.takers import take_order
 from services.commission.payments.outcome.commands import ReportOutcomes
 from services.commission.payments.outcome.domain import PaymentOutcomes
 from services.commission.payments.outcome.schemas import ReportedOutcomeResponse, build_payment_outcome_responses
@@ -115,6 +116,12 @@ async def _build_payment_order_page(
     """Return a page of the payment order's lines that the calling agency may see, and record whose data it was given."""
     work = await begin_unit_of_work_for_reading(request, caller)
     order = await load_order(work, handlers.get_calling_payer_agency(caller).procedures)
+    if isinstance(source := order.source, ContractOrderLineSource):
+        take = partial(
+            take_order, application=source.line.case.application, number=source.order_number, taker="treasury"
+        )
+        if (await get_service_node(request).execute_command(take, SYSTEM_ACTOR)).result != "treasury":
+            return Page(items=[], next=None)
     lines, next_cursor = await _load_page_of_payment_order_lines(order, cursor, limit)
     outcomes, not_to_pay = (
         await load_reported_payment_outcomes(work, lines),

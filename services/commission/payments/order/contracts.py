@@ -12,7 +12,6 @@ from services.commission.contract.domain import GrantContract, contract_stream_i
 from services.commission.contract.values import MoneyEntry
 from services.commission.payments.contract.money import find_contract_money, save_contract_money
 from services.commission.payments.order.lines import BenefitPaymentReference, PaymentOrder, PaymentOrderLine
-from services.commission.payments.order.takers import fetch_last_downloads, was_order_taken
 from services.commission.payments.outcome.commands import LineOutcome
 from services.commission.payments.outcome.domain import PaymentOutcomes
 from shared.case.case import Case
@@ -26,6 +25,7 @@ from shared.refusal import NotFound
 @dataclass(frozen=True, slots=True)
 class ContractOrderLineSource:
     line: PaymentOrderLine
+    order_number: int
 
     async def load_lines(self, numbers: Sequence[int]) -> list[PaymentOrderLine]:
         return [self.line for _ in numbers]
@@ -53,10 +53,8 @@ async def load_payment_order_for_contract(
     payee = payee._replace(details=money.get_account_of_order(state.order))
     if payee.cash:
         payee = payee._replace(address=get_applicant_address(case) or "")
-    source = ContractOrderLineSource(PaymentOrderLine(1, case, application, payee, f"{state.order.sum:.2f}"))
+    source = ContractOrderLineSource(PaymentOrderLine(1, case, application, payee, f"{state.order.sum:.2f}"), number)
     is_closed = state.outcome == "returned" or isinstance(state.statement, MoneyEntry) or money.is_withheld(state)
-    if state.outcome is None:
-        is_closed |= was_order_taken(state.order, (await fetch_last_downloads(work, [application])).get(application))
     closed_lines = frozenset({1} if is_closed else ())
     return PaymentOrder(state.path, case.registered.provider, state.order.at, [1], source, closed_lines)
 
@@ -66,7 +64,7 @@ async def _load_order_whose_sum_was_erased(work: UnitOfWork, case: Case, number:
     contract = await work.load_aggregate(GrantContract, contract_stream_id(case.application))
     if not (number == 1 and contract.in_force and case.procedure.asks_for_amount and not contract.terms.amount):
         raise NotFound
-    source = ContractOrderLineSource(PaymentOrderLine(1, case, case.application, payee, ""))
+    source = ContractOrderLineSource(PaymentOrderLine(1, case, case.application, payee, ""), number)
     path, signed_at = build_contract_order_path(case.application), max(contract.signed_at.values())
     return PaymentOrder(path, case.registered.provider, signed_at, [1], source)
 
