@@ -15,7 +15,7 @@ def fetch_resource_commands(
         case ["services", act, procedure]:
             return api.read("/api/intake/v1/procedures/{act}/{procedure}/commands", act=act, procedure=procedure)
         case ["drafts", draft]:
-            return api.read("/api/intake/v1/drafts/{draft}/commands", draft=draft)
+            return api.read("/api/intake/v1/drafts/{draft}/commands", draft=draft, members="project")
         case ["people"]:
             return api.read("/api/intake/v1/accounts/commands")
         case ["people", account]:

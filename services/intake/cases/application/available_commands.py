@@ -344,17 +344,21 @@ def get_settlement_names(edition: RegulationEdition, language: Language) -> dict
     return {code: getattr(title, language) for code, title in units.items()}
 
 
-def build_application_form_schema(edition: RegulationEdition, language: Language) -> dict[str, Any]:
+def build_application_form_schema(
+    edition: RegulationEdition, language: Language, household_names: Sequence[str] = ()
+) -> dict[str, Any]:
     """Return the JSON Schema of the procedure's application form, with a translated label and hint for each field.
 
-    The household's members are entered in the same form, in its field `household`.
+    Without `household_names`, the household's members are entered in the same form, in its field `household`.
     """
     plain = _build_schema_of_plain_fields(edition, language)
     if not edition.procedure.form.fields:
         return plain
-    typed = TypedForm(FieldConditions(edition, {None}, {}), language, ()).build_group("heading")
+    known = {HOUSEHOLD_ROWS_CODE: str(len(household_names))} if household_names else {}
+    typed = TypedForm(FieldConditions(edition, {None}, known), language, household_names).build_group("heading")
     if household := typed["properties"].get(HOUSEHOLD_ROWS_CODE):
-        household["people"] = "household"
+        hint = get_display_name_for_code("typed-fields", "members-are-listed-elsewhere", language)
+        household |= {"description": hint} if household_names else {"people": "household"}
     return plain | {
         "title": typed["title"],
         "ordered": True,

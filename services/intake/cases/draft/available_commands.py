@@ -54,14 +54,15 @@ def list_start_application_commands(edition: RegulationEdition) -> Iterator[Cand
 
 
 def list_available_commands(
-    draft: LoadedDraftApplication, caller: Caller, language: Language
+    draft: LoadedDraftApplication, caller: Caller, language: Language, *, has_members_in_answers: bool = False
 ) -> Iterator[CandidateCommand]:
     """Yield a command for each section of the draft, prefilled with its answers, then the commands to file or discard
     it.
     """
     path_params, content, edition = {"draft": draft.id}, draft.content, draft.edition
-    yield _build_applicant_details_command(draft, caller, language)
-    yield _build_form_answers_command(draft, language)
+    has_members = has_members_in_answers and bool(edition.procedure.form.household_rows)
+    yield _build_applicant_details_command(draft, caller, language, is_household_in_answers=has_members)
+    yield _build_form_answers_command(draft, language, has_members=has_members)
     yield _build_attach_documents_command(draft, language)
     if POWER_OF_ATTORNEY_DOCUMENT_CODE in [document.code for document in edition.procedure.documents]:
         yield _build_set_representative_command(draft)
@@ -84,13 +85,15 @@ def list_available_commands(
     yield CandidateCommand("discard-draft", handlers.discard_draft, path_params)
 
 
-def _build_form_answers_command(draft: LoadedDraftApplication, language: Language) -> CandidateCommand:
-    """If the form has a row for each member of the household, the members are named in those rows."""
+def _build_form_answers_command(
+    draft: LoadedDraftApplication, language: Language, *, has_members: bool
+) -> CandidateCommand:
+    """If it `has_members`, they are named in the rows that hold their answers."""
     content = draft.content
     project = prefill_schema_defaults(
-        build_application_form_schema(draft.edition, language), content.project or content.suggested.get("project")
+        build_application_form_schema(draft.edition, language, () if has_members else draft.household_names),
+        content.project or content.suggested.get("project"),
     )
-    has_members = bool(draft.edition.procedure.form.household_rows)
     suggested = [] if content.project else content.suggested.get("applicant", {}).get("household", [])
     return CandidateCommand(
         "give-project",
@@ -121,14 +124,15 @@ def _build_set_representative_command(draft: LoadedDraftApplication) -> Candidat
 
 
 def _build_applicant_details_command(
-    draft: LoadedDraftApplication, caller: Caller, language: Language
+    draft: LoadedDraftApplication, caller: Caller, language: Language, *, is_household_in_answers: bool
 ) -> CandidateCommand:
     edition, account = draft.edition, draft.account
     email = None if caller.portal else account.get_visible_email(account.counter_scope)
     defaults = {"name": account.name and account.name.text, "email": email and email.text, "language": language}
     entered = draft.content.applicant or defaults | draft.content.suggested.get("applicant", {})
+    if draft.content.early_household:
+        entered = entered | {"household": draft.content.early_household}
     units = get_settlement_names(edition, language)
-    is_household_in_answers = bool(edition.procedure.form.household_rows)
     household = needs_household_data(edition.procedure) and not is_household_in_answers
     schema = {"unit": text_field()} if units else {}
     schema["address"] = amend_field(ADDRESS_FORM_SCHEMA, is_optional=not does_procedure_include_home_visit(edition))

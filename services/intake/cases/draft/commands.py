@@ -89,7 +89,9 @@ class SetDraftFormAnswers(Command):
 
     digest: ExpectedDraftDigest = None
     project: FormAnswers = Field(description="Answers to the procedure's form", examples=[{"title": "Наубайхана"}])
-    household: HouseholdInput | None = Field(None, description="Replaces the members in the applicant's details")
+    household: HouseholdInput | None = Field(
+        None, description="Replaces the members, if the form has the rows `household`"
+    )
 
 
 @published_as("GiveDocuments")

@@ -52,7 +52,7 @@ from shared.procedure.format import ApplicationFormDefinition, Document
 from shared.refusal import NotFound, Refused, raise_combined_request_errors
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
-from shared.web.household import HouseholdInput, check_household
+from shared.web.household import HouseholdInput, HouseholdMemberInput, check_household
 from shared.web.portal_limits import require_portal_may_use_procedure
 
 router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/drafts", tags=["drafts"])
@@ -217,6 +217,9 @@ async def set_applicant_details(
     work: UnitOfWork, acting: ActorContext, draft: UUID, command: SetDraftApplicantDetails
 ) -> str:
     current = await load_editable_draft(work, acting, draft, "applicant", command.digest)
+    if "household" not in command.model_fields_set:
+        members = tuple(map(HouseholdMemberInput.model_validate, current.content.early_household))
+        command = command.model_copy(update={"household": members})
     procedure, errors = current.edition.procedure, list[Refused]()
     if command.kind not in procedure.applicants:
         errors.append(ApplicantNotEligible(kind=command.kind, allowed=procedure.applicants).attach_to_field("/kind"))
@@ -255,7 +258,7 @@ def _reopen_answers_about_household(draft: LoadedDraftApplication, numbers: list
 async def set_form_answers(work: UnitOfWork, acting: ActorContext, draft: UUID, command: SetDraftFormAnswers) -> str:
     """Save the answers to the procedure's form. Raise InvalidApplicationFormAnswers if they do not fit the form."""
     current = await load_editable_draft(work, acting, draft, "project", command.digest)
-    if command.household is not None:
+    if command.household is not None and current.edition.procedure.form.household_rows:
         current = _replace_household(current, command.household)
     answers = replace(current.answers, written=command.project, relatives=len(current.content.household))
     raise_combined_request_errors(check_applicant_answers(answers))

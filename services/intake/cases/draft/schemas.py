@@ -153,8 +153,7 @@ def _format_applicant_answers(
         name: get_choice_titles([answers[name]], language)[answers[name]] for name in ("kind", "language")
     }
     display_values["unit"] = get_settlement_names(edition, language).get(answers["unit"])
-    members = () if edition.procedure.form.household_rows else answers["household"]
-    display_values["household"] = ", ".join(item["name"] for item in members)
+    display_values["household"] = ", ".join(item["name"] for item in answers["household"])
     payment = answers.get("payment")
     display_values["payment"] = payment and (payment["iban"] or get_choice_titles(["cash"], language)["cash"])
     return [
