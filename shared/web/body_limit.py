@@ -7,8 +7,8 @@ A JSON route's size limit follows from its request model. An upload route declar
 import asyncio
 import json
 import re
+from collections import defaultdict
 from collections.abc import Mapping
-from contextlib import nullcontext
 from dataclasses import dataclass
 from functools import cache, cached_property
 from math import ceil
@@ -22,7 +22,13 @@ from starlette.requests import ClientDisconnect, Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from shared.refusal import InvalidInput, MalformedRequestBody, RequestBodyTooLarge, RequestNestedTooDeeply
+from shared.refusal import (
+    InvalidInput,
+    MalformedRequestBody,
+    RequestBodyTooLarge,
+    RequestNestedTooDeeply,
+    ServiceOverloaded,
+)
 from shared.texts.languages import choose_locale
 from shared.web.access import RoleGuard, find_token_error
 from shared.web.body_bounds import (
@@ -34,7 +40,7 @@ from shared.web.body_bounds import (
 from shared.web.fastapi_internals import find_request_body, iter_dependencies
 from shared.web.field_errors import describe_refusal_as_field_error, translate_validation_errors
 from shared.web.problem import MAX_REPORTED_FIELD_ERRORS, build_problem_response
-from shared.web.upload_memory import SMALL_BODY_BYTES, UploadMemory
+from shared.web.upload_memory import MAX_WAIT_SECONDS, SMALL_BODY_BYTES, UploadMemory
 
 BYTES_PER_KILOBYTE = 1000
 BYTES_PER_MEGABYTE = 1_000_000
@@ -49,8 +55,8 @@ MAX_OVERSIZED_BODY_BYTES_TO_DRAIN = 200 * BYTES_PER_MEGABYTE
 
 A client that is still sending would not see the error.
 """
-MAX_LARGE_BODIES_IN_ROUTES = 3
-"""Parsing, checking, encrypting and storing a file takes about seven times its size."""
+MAX_LARGE_BODIES_IN_ROUTES = 2
+"""Storing a file takes about seven times its size. Each size limit has its own slots, so that tables hold up no scans."""
 OPENAPI_MAX_BODY_BYTES_KEY = "x-max-body-bytes"
 """The field of an OpenAPI operation that states its size limit."""
 _AMBIGUOUS_JSON_NUMBER_PATTERN = re.compile(rb"\.[0-9]{2}0\s*[,}\]]")
@@ -121,7 +127,9 @@ class BodyLimitMiddleware:
     def __init__(self, app: ASGIApp, api: FastAPI) -> None:
         self.app, self.api = app, api
         self.upload_memory = UploadMemory()
-        self.large_bodies = asyncio.Semaphore(MAX_LARGE_BODIES_IN_ROUTES)
+        self.slots_by_size_limit = defaultdict[int, asyncio.Semaphore](
+            lambda: asyncio.Semaphore(MAX_LARGE_BODIES_IN_ROUTES)
+        )
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
@@ -143,6 +151,8 @@ class BodyLimitMiddleware:
             body = await _read_request_body(receive, max_kept_bytes)
         except ClientDisconnect:
             return None
+        except TimeoutError:
+            return await _ask_to_retry(scope)(scope, receive, send)
         if body is None and max_kept_bytes:
             max_bytes = rules.max_bytes if rules else DEFAULT_MAX_BODY_BYTES
             too_large = RequestBodyTooLarge(megabytes=f"{max_bytes / BYTES_PER_MEGABYTE:g}")
@@ -159,14 +169,31 @@ class BodyLimitMiddleware:
         state = scope.setdefault("state", {})
         state["body"] = _quote_ambiguous_numbers(body) if body and rules and rules.json_bounds else body or b""
         del body
-        async with self.large_bodies if len(state["body"]) > SMALL_BODY_BYTES else nullcontext():
-            return await self.app(scope, _build_asgi_receive_replaying_body(state, receive), send)
+        replay = _build_asgi_receive_replaying_body(state, receive)
+        if len(state["body"]) <= SMALL_BODY_BYTES:
+            return await self.app(scope, replay, send)
+        return await self._serve_in_turn(self.slots_by_size_limit[max_kept_bytes], scope, replay, send)
+
+    async def _serve_in_turn(self, slots: asyncio.Semaphore, scope: Scope, receive: Receive, send: Send) -> None:
+        try:
+            async with asyncio.timeout(MAX_WAIT_SECONDS):
+                await slots.acquire()
+        except TimeoutError:
+            return await _ask_to_retry(scope)(scope, receive, send)
+        try:
+            return await self.app(scope, receive, send)
+        finally:
+            slots.release()
 
     def _find_body_limits_for_request(self, scope: Scope) -> RouteRequestBodyLimits | None:
         """Return the rules of the route that will handle the request. GET routes parse no body, so they have none."""
         method = scope["method"]
         candidates = () if method == "GET" else group_request_body_limits_by_method(self.api).get(method, ())
         return next((rules for rules in candidates if rules.path_pattern.match(scope["path"])), None)
+
+
+def _ask_to_retry(scope: Scope) -> Response:
+    return build_problem_response(scope, ServiceOverloaded(), headers={"Connection": "close"})
 
 
 def _add_multipart_overhead_to_size_limit(request: Request, max_bytes: int) -> int:

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 
 from starlette.types import Message, Receive
@@ -10,6 +10,8 @@ from starlette.types import Message, Receive
 SMALL_BODY_BYTES = 1_000_000
 """A body up to this size never waits. The limit on concurrent requests bounds those."""
 MAX_UPLOAD_BYTES_IN_MEMORY = 100_000_000
+MAX_WAIT_SECONDS = 25
+"""Less than the gateway waits for a service to take the next part of a body."""
 MAX_SILENCE_SECONDS = 60
 
 
@@ -27,7 +29,10 @@ class UploadMemory:
 
     @contextmanager
     def meter(self, receive: Receive, max_kept_bytes: int) -> Iterator[Receive]:
-        """Yield a `receive` whose bytes count until the block ends. The caller discards those beyond `max_kept_bytes`."""
+        """Yield a `receive` whose bytes count until the block ends. The caller discards those beyond `max_kept_bytes`.
+
+        It raises TimeoutError if it has waited too long for room or for the sender.
+        """
         if max_kept_bytes <= SMALL_BODY_BYTES:
             yield receive
             return
@@ -60,14 +65,13 @@ class _Upload:
         return message
 
     async def _receive_part_of_large_body(self) -> Message:
-        """A sender that falls silent counts as gone, so that it does not keep the others waiting."""
+        """A sender that falls silent is given up, so that it does not keep the others waiting."""
         memory = self.memory
-        while memory.held_bytes >= memory.max_bytes and memory.exceeding is not self:
-            if memory.exceeding is None:
-                memory.exceeding = self
-            else:
-                await memory.released.wait()
-        with suppress(TimeoutError):
-            async with asyncio.timeout(MAX_SILENCE_SECONDS):
-                return await self.receive()
-        return {"type": "http.disconnect"}
+        async with asyncio.timeout(MAX_WAIT_SECONDS):
+            while memory.held_bytes >= memory.max_bytes and memory.exceeding is not self:
+                if memory.exceeding is None:
+                    memory.exceeding = self
+                else:
+                    await memory.released.wait()
+        async with asyncio.timeout(MAX_SILENCE_SECONDS):
+            return await self.receive()

@@ -10,8 +10,8 @@ from shared.web.upload_memory import UploadMemory
 MEGABYTE = bytes(1_000_000)
 
 
-async def upload(memory: UploadMemory, megabytes: int, *, falls_silent: bool = False) -> int | None:
-    """Return the most megabytes that all uploads held meanwhile, or None if this one was dropped."""
+async def upload(memory: UploadMemory, megabytes: int, *, falls_silent: bool = False) -> int:
+    """Return the most megabytes that all uploads held meanwhile."""
     left = megabytes
 
     async def send_part():
@@ -22,9 +22,9 @@ async def upload(memory: UploadMemory, megabytes: int, *, falls_silent: bool = F
 
     peak = 0
     with memory.meter(send_part, 20 * len(MEGABYTE)) as receive:
-        while (message := await receive()).get("more_body"):
+        while (await receive())["more_body"]:
             peak = max(peak, memory.held_bytes // len(MEGABYTE))
-    return peak if "body" in message else None
+    return peak
 
 
 async def test_many_uploads_all_finish_within_the_bound() -> None:
@@ -37,6 +37,8 @@ async def test_many_uploads_all_finish_within_the_bound() -> None:
 async def test_silent_sender_does_not_keep_the_others_waiting(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(upload_memory, "MAX_SILENCE_SECONDS", 0.2)
     memory = UploadMemory(len(MEGABYTE))
-    silent, other = await asyncio.gather(upload(memory, 5, falls_silent=True), upload(memory, 5))
-    assert silent is None
-    assert other
+    silent, other = await asyncio.gather(
+        upload(memory, 5, falls_silent=True), upload(memory, 5), return_exceptions=True
+    )
+    assert isinstance(silent, TimeoutError)
+    assert isinstance(other, int)
