@@ -31,8 +31,8 @@ from services.scoring.evaluation.sheet_schemas import (
 from services.scoring.papers.charts import YearlyTotalScore, render_points_chart, render_yearly_scores_chart
 from services.scoring.papers.form import PrintableSheet
 from services.scoring.papers.page import render_sheet_html_page
+from services.scoring.papers.pdf import render_pdf
 from services.scoring.papers.workbook import render_workbook
-from shared.documents.rendering import render_pdf_in_thread
 from shared.documents.seal import add_system_signature_to_pdf
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -107,7 +107,7 @@ async def download_sheet_part_pdf(
 ) -> Response:
     form = await _load_printable_sheet(request, caller, evaluation, number, lang)
     return _build_download_response(
-        add_system_signature_to_pdf(await render_pdf_in_thread(form), request.app.state.secret),
+        add_system_signature_to_pdf(await asyncio.to_thread(render_pdf, form), request.app.state.secret),
         "application/pdf",
         f"sheet-{evaluation}.pdf",
     )
@@ -163,7 +163,7 @@ async def download_full_pdf(
 ) -> Response:
     forms = await _load_all_printable_sheet_parts(request, caller, evaluation, lang)
     return _build_download_response(
-        add_system_signature_to_pdf(await render_pdf_in_thread(*forms), request.app.state.secret),
+        add_system_signature_to_pdf(await asyncio.to_thread(render_pdf, *forms), request.app.state.secret),
         "application/pdf",
         f"whole-sheet-{evaluation}.pdf",
     )
