@@ -324,7 +324,7 @@ def _list_agency_details(agency: dict[str, Any]) -> Iterator[tuple[str, str | No
     yield "issuer", agency["issuer"]
     yield "audience", agency["audience"]
     yield "IIN claim", agency["iin_claim"]
-    yield "other clients", ", ".join(agency["other_clients"] or ())
+    yield "clients", ", ".join(agency["other_clients"] or ())
     yield "keys", agency["keys"] and ", ".join(key.get("kid", key["kty"]) for key in agency["keys"]["keys"])
     if expires_at := _format_time(agency["former_secrets_expire_at"]):
         yield "secrets", f"the former ones work until {expires_at}"

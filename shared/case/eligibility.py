@@ -73,7 +73,7 @@ async def require_ground_not_excluded(
     work: UnitOfWork, case: Case, code: str, at: datetime, pending: Mapping[str, str] | None = None
 ) -> None:
     if code in await load_excluded_grounds(work, case, at, pending):
-        if _lacks_household_rows(case):
+        if code not in check_grounds(await load_calculator(work, case, at, pending)):
             raise HouseholdUnknown
         raise GroundDoesNotApply(ground=next(g.title for g in case.procedure.refusal_grounds if g.code == code))
 

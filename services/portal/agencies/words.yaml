@@ -73,7 +73,7 @@ agency-audience-hint:
   en: For whom those tokens are issued. Usually it is the portal's client id at its login service.
 agency-other_clients: {kk: Порталдың басқа клиенттері, ru: Другие клиенты портала, en: The portal's other clients}
 agency-other_clients-hint:
-  kk: Токеннің azp өрісінде тұра алатын идентификаторлар, үтір арқылы. Мысалы, мобильді қосымшаныкі.
+  kk: Токеннің azp өрісінде тұра алатын идентификаторлар, үтір арқылы. Мысалы, мобильді қосымшанікі.
   ru: Идентификаторы через запятую, которые могут стоять в поле azp токена. Например, у мобильного приложения.
   en: The client ids that a token may name in azp, separated by commas. For example, that of a mobile app.
 agency-iin_claim: {kk: ЖСН көрсетілген өріс, ru: Поле с ИИН, en: Claim with the IIN}

@@ -141,6 +141,9 @@ problems:
   row-needs-last-month:
     title: {kk: "Соңғы ай көрсетілмеген", ru: "Не указан последний месяц", en: "The last month is missing"}
     fix: {kk: "Оны шешімнен алып жазыңыз: акт бойынша анықтау мүмкін емес.", ru: "Впишите его из решения: по акту его определить нельзя.", en: "Enter it from the decision. The act alone does not give it."}
+  row-resembles-spending:
+    title: {kk: "Ұқсас жол бойынша төленгені шығыс ретінде көшірілген", ru: "Выплаченное по похожей строке уже перенесено как расход", en: "What a similar row has paid was imported as a spending"}
+    fix: {kk: "Бұл түзетілген сол жол болса, алдымен сол шығыстың күшін жойыңыз. Басқа жол болса, оның жанынан жауапты таңдаңыз.", ru: "Если это та же строка с исправлением, сначала отмените тот расход. Если другая, выберите ответ рядом с ней.", en: "If it is that row, corrected, reverse the spending first. If it is another, choose an answer beside it."}
   household-unknown:
     title: {kk: "Отбасы құрамы әлі белгісіз", ru: "Состав семьи ещё неизвестен", en: "The family is not known yet"}
     fix: {kk: "Алдымен кеңсе отбасын іске енгізуі керек.", ru: "Сначала канцелярия должна внести семью в дело.", en: "A clerk must first enter the family in the case."}

@@ -151,10 +151,13 @@ async def test_page_imports_no_money_on_an_unanswered_guess(
     newest, *_ = await head.client.get("/api/intake/v1/providers/sozak-social/imports")
     assert (newest["rows"], newest["paid"], newest["due"]) == (4, "6000.00", "7000.00")
     await installation.wait_for_feed()
-    returning = [(mother, 11), (mother, 12), (installation.new_iin(), 11)]
+    returning = [(mother, 11), (installation.new_iin(), 11)]
     file.write_text("\n".join([lines[1], *(monthly.format(number, day, "") for number, day in returning)]))
     again = await import_table(head.client, "sozak-social", file, {}, only_check=True)
-    assert [one["code"] for one in again["problems"]] == ["row-imported-as-spending"] * 3
+    assert [one["code"] for one in again["problems"]] == ["row-imported-as-spending", "row-resembles-spending"]
+    answers = dict(zip((row["id"] for row in again["rows"]), ("leave-out", "no-bearing"), strict=True))
+    namesake = (await import_table(head.client, "sozak-social", file, {"answers": answers}))["import"]
+    assert (namesake["done"], namesake["skipped"]) == (1, 0)
 
     await page.goto(PAGE)
     await page.submit({"file": (file.name, b"x" * 7_000_000)}, status=413)

@@ -53,7 +53,7 @@ from shared.case.money.benefit_texts import (
 from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit
 from shared.case.money.recalculations import describe_recalculated_months
 from shared.case.people.imported_household import IncomeMissesMembers, find_outdated_income_step
-from shared.case.reports import collect_reports, does_outcome_affect_later_steps
+from shared.case.reports import collect_reports
 from shared.case.successors import calculate_increase_over_earlier_grants
 from shared.contracts.commission import ApplicationDetermined, Proposed
 from shared.contracts.intake import ApplicationAdmitted
@@ -135,9 +135,7 @@ def _find_only_benefit(case: Case) -> str | None:
 
 
 def hold_decisions_until_income_is_corrected(case: Case, offers: list[CandidateCommand]) -> list[CandidateCommand]:
-    """If later steps rest on the income's outcome, a correction may be impossible, so nothing waits for it."""
-    step = find_outdated_income_step(case)
-    if step is None or does_outcome_affect_later_steps(case.procedure, step):
+    if find_outdated_income_step(case) is None:
         return offers
     deciding = (api.grant_application, api.refuse_application, hearing.announce_refusal)
     return [replace(offer, caution=IncomeMissesMembers()) if offer.endpoint in deciding else offer for offer in offers]

@@ -107,17 +107,28 @@ class RowChecker:
         known = [await self.work.find_aggregate(Account, stream) for stream in accounts]
         await self.work.prefetch_events(str(one) for account in known if account for one in account.applications)
 
-    async def _is_money_imported_otherwise(self, keyed: KeyedRow) -> bool:
-        """Return whether another import has what a person's row has paid, as a spending or as a case.
+    async def _compare_with_paid_only_rows(self, checked: CheckedRow) -> None:
+        """Find out whether another import has what a person's row has paid, as a spending or as a case.
 
         The import's own records do not count, because a spending may stand for a second row with the same key.
         """
-        keys = keyed.keys_as_spending
-        if isinstance(keyed.row, SpendingRow) and (keys := keyed.family_keys):
-            taken = await self._find_live_key(keys[0].removesuffix(SPENT_SUFFIX), "benefit")
-            takeover = taken and (await load_case(self.work, taken.record)).registered.takeover
-            if takeover and takeover.source != self.origin.id:
-                return True
+        keyed = checked.keyed
+        is_spending = isinstance(keyed.row, SpendingRow)
+        for key in (keyed.family_keys if is_spending else keyed.keys_as_spending)[:1]:
+            if await self._has_other_spending([key]) or (is_spending and await self._has_other_case(key)):
+                checked.problems.append(refusals.RowImportedAsSpending())
+                return
+        if await self._has_other_spending(keyed.loose_keys):
+            findings = checked.warnings if self.origin.id == UNASSIGNED_ID else checked.problems
+            findings.append(refusals.RowResemblesSpending())
+            checked.keyed = keyed.model_copy(update={"loose_keys": ()})  # The head has been told.
+
+    async def _has_other_case(self, key_as_spending: str) -> bool:
+        taken = await self._find_live_key(key_as_spending.removesuffix(SPENT_SUFFIX), "benefit")
+        takeover = (await load_case(self.work, taken.record)).registered.takeover if taken else None
+        return takeover is not None and takeover.source != self.origin.id
+
+    async def _has_other_spending(self, keys: Iterable[str]) -> bool:
         for key in keys:
             if taken := await self._find_live_key(key, "spending"):
                 spending = await self.work.load_aggregate(Spending, Spending.create_id(taken.record))
@@ -137,8 +148,8 @@ class RowChecker:
             checked.problems += check_row_against_procedure(row, published, today)
             await self._draft_case(checked, row, published, today)
         await self._check_keys(checked)
-        if not checked.is_repeated and await self._is_money_imported_otherwise(keyed):
-            checked.problems.append(refusals.RowImportedAsSpending())
+        if not checked.is_repeated:
+            await self._compare_with_paid_only_rows(checked)
         if keyed.day_key and checked.is_new:
             await self._place_among_equal_spendings(checked)
         if checked.draft and checked.is_new:

@@ -269,3 +269,10 @@ class RowImportedAsSpending(Refused):
 
     status = 422
     field = "/sum"
+
+
+class RowResemblesSpending(Refused):
+    """A row that differs only in its IIN, its benefit or its day was imported as a spending."""
+
+    status = 422
+    field = "/sum"

@@ -46,4 +46,6 @@ def _has_aside(code: str, written: str) -> bool:
 def _has_word_in_place_of_patronymic(code: str, written: str) -> bool:
     """A company's name has quotation marks."""
     has_place = code == "patronymic" or (code == "name" and len(written.split()) == 3)
-    return has_place and not (_PATRONYMIC_PATTERN.search(written) or written.endswith(("»", '"')))
+    return has_place and not (
+        _PATRONYMIC_PATTERN.search(written.partition(" ")[2] or written) or written.endswith(("»", '"'))
+    )

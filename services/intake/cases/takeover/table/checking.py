@@ -13,7 +13,7 @@ from services.intake.cases.takeover import handlers
 from services.intake.cases.takeover.checking import CheckedRow
 from services.intake.cases.takeover.commands import ImportedFile
 from services.intake.cases.takeover.keys import AnsweredText
-from services.intake.cases.takeover.refusals import RowDiffersFromImported, RowImportedAsSpending
+from services.intake.cases.takeover.refusals import RowDiffersFromImported, RowImportedAsSpending, RowResemblesSpending
 from services.intake.cases.takeover.results import CheckResult
 from services.intake.cases.takeover.rows import SpendingRow, TakeoverRow
 from services.intake.cases.takeover.table import refusals
@@ -71,7 +71,7 @@ class CheckedTable(NamedTuple):
 async def check_table(work: UnitOfWork, acting: ActorContext, provider: str, table: UploadedTable) -> CheckedTable:
     """The rows that the user has taken out are checked apart, only for their sums, so that they contradict no other."""
     needs_approval = (await load_policies(work)).is_on(Policy.FOUR_EYES, provider)
-    typer = _RowTyper(table.found, needs_approval, [RowOutcome("problem")] * len(table.found.rows))
+    typer = _RowTyper(table.found, table.matching, needs_approval, [RowOutcome("problem")] * len(table.found.rows))
     check = partial(handlers.check_import, work, acting, provider, table.file)
     taken_out = await check(typer.iter_rows_taken_out(), typer.note_row_taken_out)
     result = await check(typer.iter_rows_to_import(), typer.compare_with_table)
@@ -86,6 +86,7 @@ class _RowTyper:
     """Turns read rows into typed ones, and remembers what else the table says until each has been checked."""
 
     found: ReadTable
+    matching: TableMatching
     needs_approval: bool
     outcomes: list[RowOutcome]
     problems: list[TableFinding] = field(default_factory=list)
@@ -167,6 +168,10 @@ class _RowTyper:
             checked.keyed = checked.keyed.model_copy(update={"answers": tuple(self._iter_answered_texts(read))})
         if checked.is_new and index in self._spent_earlier:
             checked.problems.append(RowImportedAsSpending())
+        doubt = next((one for one in checked.warnings if isinstance(one, RowResemblesSpending)), None)
+        if doubt and checked.is_new and read.id not in self.matching.answers:
+            checked.warnings.remove(doubt)
+            checked.problems.append(doubt)
         if checked.is_new and read.paid not in (None, checked.paid):
             checked.problems.append(refusals.PaidSumDisagrees(sum=f"{checked.paid:.2f}").attach_to_field("/paid"))
         state: RowState = "problem" if checked.problems else "repeated" if checked.is_repeated else "new"
