@@ -1,103 +1,18 @@
 """Reports and demands, with dates and sums worked out from the rules. Every history begins on Monday 2 November 2026."""
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from decimal import Decimal
-from functools import partial
-from io import BytesIO
-from unittest.mock import AsyncMock
 
 import pytest
-from openpyxl import load_workbook
 
 from shared.case.obligations.grant import get_earlier_obligations
-from shared.contracts.payment_orders import build_contract_order_path
-from shared.documents.sample_scan import make_sample_scan_pdf
-from shared.kernel.store.documents import delete_document
-from tests.simulation.acts import build_edition
-from tests.simulation.bank import Bank
 from tests.simulation.ending import Ending
-from tests.simulation.history import load_history, replay
 from tests.simulation.inspection import verify_installation
-from tests.simulation.invariants import audit
 from tests.simulation.moves import Move
-from tests.simulation.office import COMMISSION, INTAKE, Json, Office
-from tests.simulation.player import Player
-from tests.simulation.violations import Violation
+from tests.simulation.office import COMMISSION, INTAKE, Office
+from tests.simulation.paid_grant import PAID_BENEFIT, PAID_CONTRACT, PAID_INNOVATION, Grant
 
 pytestmark = pytest.mark.server
-
-CONTRACT = {"of": "grant", "number": "firm-1", "iban": "account-7", "kind": "contract", "decided_on": "2026-06-01"}
-PAID_CONTRACT = [Move("take-over", enter=CONTRACT | {"sum": "600000", "paid": "600000"}, name="A")]
-PAID_BENEFIT = [
-    Move("register", at="counter calculated", enter={"applicant.number": "person-1"}, name="A"),
-    Move("file-report", at="expertise A"),
-    Move("grant-service", at="commission A"),
-    Move("notify", at="notification A"),
-    Move("draw-pay-list", at="payments"),
-]
-"""It pays 33,727 tenge a month. Its reviews are due at the end of 2026, and two months after this payment."""
-PAID_INNOVATION = load_history("misused-grant-is-partly-returned")[:23]
-"""It pays 600,000 tenge on 9 November."""
-
-
-@dataclass
-class Grant:
-    player: Player
-
-    @classmethod
-    async def start(cls, office: Office, moves: list[Move]) -> "Grant":
-        history = await replay(office, moves, "moves")
-        assert (history.violation, history.moves) == (None, moves)
-        return cls(history.player)
-
-    async def attempt(self, command: str, at: str = "intake A", by: str = "official", **enter: object) -> bool:
-        return await self.player.play(Move(command, by, at, enter=enter))
-
-    async def do(self, command: str, at: str = "intake A", by: str = "official", **enter: object) -> None:
-        assert await self.attempt(command, at, by, **enter), (command, self.player.refusals)
-
-    async def wait(self, days: int) -> None:
-        await self.do("wait", "", days=days)
-
-    async def hear_and_decide(self, decision: str = "demand-repayment") -> None:
-        assert not await self.attempt(decision)
-        await self.do("waive-hearing", by="applicant")
-        await self.do(decision)
-
-    async def report(self, misspent: str) -> None:
-        await self.do("hand-in-report", by="applicant", **{"answers.misspent": misspent})
-
-    async def report_spending(self, spent: str, at: str = "intake A", **enter: object) -> None:
-        await self.do("hand-in-report", at, "applicant", **{"answers.spent": spent}, **enter)
-
-    async def win_complaint(self) -> None:
-        await self.do("complain", by="applicant", about="decision")
-        await self.do("satisfy-complaint")
-
-    async def erase(self) -> None:
-        world = self.player.world
-        await self.wait(2200)
-        await world.office.command("operator", f"{INTAKE}/persons/{world.cases['A'].applicant}/erasure", {})
-        await world.office.system.settle()
-        await verify_installation(world)
-
-    async def read(self, path: str, case: str = "A") -> Json:
-        world = self.player.world
-        return await world.office.find("official", path.format(world.cases[case].id))
-
-    async def read_reviews(self, case: str = "A") -> list[tuple[str, str]]:
-        reviews = (await self.read(f"{INTAKE}/applications/{{}}/obligations", case))["reviews"]
-        return [(review["state"], review["due"][:10]) for review in reviews]
-
-    async def read_next_step(self) -> str:
-        return (await self.read("/api/notification/v1/applications/{}"))["next_step"]["action"]
-
-    async def read_tasks(self) -> list[str]:
-        return [task["step"] for task in (await self.read("/api/notification/v1/work"))["items"]]
-
-    async def audit_debt(self) -> Decimal:
-        [[case]] = await audit(self.player)
-        return case.owed
 
 
 async def test_demands_never_exceed_what_is_kept_and_outlive_a_quashed_revocation(office: Office) -> None:
@@ -289,66 +204,3 @@ async def test_erasure_blanks_what_a_successor_inherited(office: Office) -> None
     assert get_earlier_obligations(await world.load(world.cases["A2"])).taken_back
     await grant.erase()
     assert not get_earlier_obligations(await world.load(world.cases["A2"])).taken_back
-
-
-async def test_lost_standard_terms_are_found_while_they_are_in_use(office: Office) -> None:
-    world = (await Grant.start(office, [])).player.world
-    path = f"{COMMISSION}/procedures/{build_edition('innovation').edition.code}/standard-terms"
-    await office.send(office.tokens["operator"], "POST", path, files={"file": ("a.pdf", make_sample_scan_pdf("terms"))})
-    await office.system.settle()
-    await verify_installation(world)
-    await office.system.nodes["commission"].store.pool.execute("delete from documents")
-    with pytest.raises(Violation, match="its file is missing"):
-        await verify_installation(world)
-    await office.command("operator", f"{path}/removal", {})
-    await office.system.settle()
-    await verify_installation(world)
-
-
-@pytest.mark.parametrize(("first_reader", "accountant_pays"), [("official", True), ("auditor", False)])
-async def test_order_is_paid_by_the_accountant_or_the_treasury(
-    office: Office, monkeypatch: pytest.MonkeyPatch, first_reader: str, accountant_pays: bool
-) -> None:
-    monkeypatch.setattr(Bank, "pay_new_orders", AsyncMock())
-    grant = await Grant.start(office, PAID_INNOVATION[:-2])
-    await grant.do("sign-contract", "commission A")
-
-    async def count_rows(reader: str) -> int:
-        path = f"{COMMISSION}/calls/{build_edition('innovation').edition.code}/autumn/orders-to-pay"
-        response = await office.send(office.tokens[reader], "GET", path)
-        return len(list(load_workbook(BytesIO(response.content)).active.values)) - 1
-
-    assert await count_rows(first_reader) == 1
-    order = await office.find("treasury", build_contract_order_path(grant.player.world.cases["A"].id))
-    assert len(order["items"]) == (not accountant_pays)
-    assert await count_rows("official") == accountant_pays
-
-
-async def test_file_of_a_report_is_guarded_like_that_of_a_message(office: Office) -> None:
-    grant = await Grant.start(office, PAID_INNOVATION)
-    world = grant.player.world
-    case = await world.load(world.cases["A"])
-    documents = f"{INTAKE}/applications/{case.subject}/documents"
-    applicant = world.get_token("applicant", "intake A")
-    upload = partial(
-        office.send, applicant, "POST", documents, files={"file": ("a.pdf", make_sample_scan_pdf("receipt"))}
-    )
-    digest = (await upload()).json()["id"]
-
-    async def download(reader: str) -> int:
-        return (await office.send(office.tokens[reader], "GET", f"{documents}/{digest}")).status_code
-
-    await grant.report_spending("600000", scans=[digest])
-    assert [await download(reader) for reader in ("colleague", "member", "expert")] == [200, 404, 404]
-    removals = await world.fetch_offers("official", "intake A", lambda name: name == "remove-scan")
-    [removal] = [offer for offer in removals if offer["item"] == digest]
-    assert await grant.player.play(Move("remove-scan", at="intake A"), removal)
-    await verify_installation(world)
-
-    await upload()
-    await grant.do("return-report")
-    await grant.report_spending("600000", scans=[digest])
-    assert await download("colleague") == 200
-    await delete_document(office.system.nodes["intake"].store.pool, case.person, digest)
-    with pytest.raises(Violation, match="its file is missing"):
-        await verify_installation(world)

@@ -1,0 +1,84 @@
+"""A paid grant in the simulated office, and the commands that follow its payment."""
+
+from dataclasses import dataclass
+from decimal import Decimal
+
+from tests.simulation.history import load_history, replay
+from tests.simulation.inspection import verify_installation
+from tests.simulation.invariants import audit
+from tests.simulation.moves import Move
+from tests.simulation.office import INTAKE, Json, Office
+from tests.simulation.player import Player
+
+CONTRACT = {"of": "grant", "number": "firm-1", "iban": "account-7", "kind": "contract", "decided_on": "2026-06-01"}
+PAID_CONTRACT = [Move("take-over", enter=CONTRACT | {"sum": "600000", "paid": "600000"}, name="A")]
+PAID_BENEFIT = [
+    Move("register", at="counter calculated", enter={"applicant.number": "person-1"}, name="A"),
+    Move("file-report", at="expertise A"),
+    Move("grant-service", at="commission A"),
+    Move("notify", at="notification A"),
+    Move("draw-pay-list", at="payments"),
+]
+"""It pays 33,727 tenge a month. Its reviews are due at the end of 2026, and two months after this payment."""
+PAID_INNOVATION = load_history("misused-grant-is-partly-returned")[:23]
+"""It pays 600,000 tenge on 9 November."""
+
+
+@dataclass
+class Grant:
+    player: Player
+
+    @classmethod
+    async def start(cls, office: Office, moves: list[Move]) -> "Grant":
+        history = await replay(office, moves, "moves")
+        assert (history.violation, history.moves) == (None, moves)
+        return cls(history.player)
+
+    async def attempt(self, command: str, at: str = "intake A", by: str = "official", **enter: object) -> bool:
+        return await self.player.play(Move(command, by, at, enter=enter))
+
+    async def do(self, command: str, at: str = "intake A", by: str = "official", **enter: object) -> None:
+        assert await self.attempt(command, at, by, **enter), (command, self.player.refusals)
+
+    async def wait(self, days: int) -> None:
+        await self.do("wait", "", days=days)
+
+    async def hear_and_decide(self, decision: str = "demand-repayment") -> None:
+        assert not await self.attempt(decision)
+        await self.do("waive-hearing", by="applicant")
+        await self.do(decision)
+
+    async def report(self, misspent: str) -> None:
+        await self.do("hand-in-report", by="applicant", **{"answers.misspent": misspent})
+
+    async def report_spending(self, spent: str, at: str = "intake A", **enter: object) -> None:
+        await self.do("hand-in-report", at, "applicant", **{"answers.spent": spent}, **enter)
+
+    async def win_complaint(self) -> None:
+        await self.do("complain", by="applicant", about="decision")
+        await self.do("satisfy-complaint")
+
+    async def erase(self) -> None:
+        world = self.player.world
+        await self.wait(2200)
+        await world.office.command("operator", f"{INTAKE}/persons/{world.cases['A'].applicant}/erasure", {})
+        await world.office.system.settle()
+        await verify_installation(world)
+
+    async def read(self, path: str, case: str = "A") -> Json:
+        world = self.player.world
+        return await world.office.find("official", path.format(world.cases[case].id))
+
+    async def read_reviews(self, case: str = "A") -> list[tuple[str, str]]:
+        reviews = (await self.read(f"{INTAKE}/applications/{{}}/obligations", case))["reviews"]
+        return [(review["state"], review["due"][:10]) for review in reviews]
+
+    async def read_next_step(self) -> str:
+        return (await self.read("/api/notification/v1/applications/{}"))["next_step"]["action"]
+
+    async def read_tasks(self) -> list[str]:
+        return [task["step"] for task in (await self.read("/api/notification/v1/work"))["items"]]
+
+    async def audit_debt(self) -> Decimal:
+        [[case]] = await audit(self.player)
+        return case.owed
