@@ -5,7 +5,7 @@ from datetime import date
 from functools import partial
 
 from shared.case.case import Case
-from shared.case.reports import collect_reports
+from shared.case.reports import collect_reports, does_outcome_affect_later_steps
 from shared.contracts.answers import unpack_answers
 from shared.contracts.intake import ApplicationAdmitted, ApplicationRefused
 from shared.procedure.answers import CalculatorFactory, drop_unasked_answers
@@ -71,7 +71,9 @@ def can_enter_imported_household(case: Case) -> bool:
     """An income test otherwise takes its household at registration. Members whose income was counted stay."""
     if not (case.procedure.means and case.imported_at) or case.is_erased or is_past_last_decision(case):
         return False
-    return not (case.household and _is_income_computed(case))
+    steps = case.get_steps_of_kind("compute-income")
+    is_outcome_final = any(does_outcome_affect_later_steps(case.procedure, step) for step in steps)
+    return not ((case.household or is_outcome_final) and _is_income_computed(case))
 
 
 def _is_income_computed(case: Case) -> bool:

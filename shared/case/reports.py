@@ -9,6 +9,7 @@ from pydantic import BaseModel, Field
 from shared.case.case import Case
 from shared.case.corrections import list_digests_of_removed_files
 from shared.contracts.expertise import ReportAttachment, ReportCorrected, ReportFiled
+from shared.procedure.format import Procedure, ProcedureStep
 from shared.texts.texts import load_display_names
 
 
@@ -74,3 +75,9 @@ def get_attachment_title(title_code: str) -> dict[str, str]:
     kind, _, number = title_code.partition(" ")
     titles = load_display_names("attachments")[f"{kind}-numbered" if number else kind].model_dump()
     return {language: title.format(number) for language, title in titles.items()}
+
+
+def does_outcome_affect_later_steps(procedure: Procedure, step: ProcedureStep) -> bool:
+    awaited = [after for _, _, other in procedure.steps_with_key_paths for after in (*other.after, *other.only)]
+    awaited += [after for end in procedure.ends for after in end.after]
+    return any(after.step == step.code and after.outcome for after in awaited)

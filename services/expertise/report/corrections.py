@@ -28,7 +28,7 @@ from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.people.officials import load_official_name
 from shared.case.refusals import NoSuchStep
-from shared.case.reports import ReportHistory, collect_reports, list_report_attachments
+from shared.case.reports import ReportHistory, collect_reports, does_outcome_affect_later_steps, list_report_attachments
 from shared.case.uploads import require_uploaded_files
 from shared.contracts.answers import pack_answers
 from shared.contracts.expertise import Income
@@ -36,7 +36,7 @@ from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.format import Procedure, ProcedureStep
+from shared.procedure.format import ProcedureStep
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext, BackdatableCommand
 
@@ -120,7 +120,7 @@ async def _store_corrected_report(
     case depend on that outcome.
     """
     history, at = collect_reports(case)[step.code], command.resolve_action_time(work)
-    if outcome != history.outcome and _does_outcome_affect_later_steps(case.procedure, step):
+    if outcome != history.outcome and does_outcome_affect_later_steps(case.procedure, step):
         raise ReportOutcomeAlreadyAffectedLaterSteps
     official = await load_official_name(work, acting.account)
     kept_files = [file for file, _ in list_report_attachments(case, history)]
@@ -141,9 +141,3 @@ async def _store_corrected_report(
     )
     work.save_aggregate(filed)
     return case.subject
-
-
-def _does_outcome_affect_later_steps(procedure: Procedure, step: ProcedureStep) -> bool:
-    awaited = [after for _, _, other in procedure.steps_with_key_paths for after in (*other.after, *other.only)]
-    awaited += [after for end in procedure.ends for after in end.after]
-    return any(after.step == step.code and after.outcome for after in awaited)

@@ -1,5 +1,6 @@
 """A head moves in from an untidy table, without JavaScript."""
 
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -155,6 +156,11 @@ async def test_page_imports_no_money_on_an_unanswered_guess(
     file.write_text("\n".join([lines[1], *(monthly.format(number, day, "") for number, day in returning)]))
     again = await import_table(head.client, "sozak-social", file, {}, only_check=True)
     assert [one["code"] for one in again["problems"]] == ["row-imported-as-spending", "row-resembles-spending"]
+    file.with_stem("moved").write_text("\n".join([lines[1], monthly.format(mother, 12, "второй")]))
+    check = partial(import_table, head.client, "sozak-social", file.with_stem("moved"), only_check=True)
+    [column] = (await check({}))["questions"]
+    [problem] = (await check({"answers": {column["id"]: "paid-only"}}))["problems"]
+    assert problem["code"] == "row-resembles-spending"
     answers = dict(zip((row["id"] for row in again["rows"]), ("leave-out", "no-bearing"), strict=True))
     namesake = (await import_table(head.client, "sozak-social", file, {"answers": answers}))["import"]
     assert (namesake["done"], namesake["skipped"]) == (1, 0)

@@ -118,10 +118,10 @@ class RowChecker:
             if await self._has_other_spending([key]) or (is_spending and await self._has_other_case(key)):
                 checked.problems.append(refusals.RowImportedAsSpending())
                 return
-        if await self._has_other_spending(keyed.loose_keys):
+        if not keyed.is_resemblance_known and await self._has_other_spending(keyed.loose_keys):
             findings = checked.warnings if self.origin.id == UNASSIGNED_ID else checked.problems
             findings.append(refusals.RowResemblesSpending())
-            checked.keyed = keyed.model_copy(update={"loose_keys": ()})  # The head has been told.
+            checked.keyed = keyed.model_copy(update={"is_resemblance_known": True})
 
     async def _has_other_case(self, key_as_spending: str) -> bool:
         taken = await self._find_live_key(key_as_spending.removesuffix(SPENT_SUFFIX), "benefit")

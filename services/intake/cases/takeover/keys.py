@@ -42,6 +42,7 @@ class KeyedRow(BaseModel):
     - `family_keys`: one for each of them with the row's benefit. A later row finds a family's grant by any of them.
       A spending that stands for a person's row has that row's `keys_as_spending` here.
     - `loose_keys`: each still finds a grant's row after its IIN, its benefit or its day was corrected.
+    - `is_resemblance_known`: the head was told that one of those finds a spending.
     - `answers`: what the head said about the row, if a second official will see it.
     - `day_key`: shared by the spendings of one day and sum. The first check turns it into a numbered key in `keys`.
     """
@@ -54,6 +55,7 @@ class KeyedRow(BaseModel):
     family_keys: tuple[str, ...] = ()
     day_key: str = ""
     loose_keys: tuple[str, ...] = ()
+    is_resemblance_known: bool = False
     answers: tuple[AnsweredText, ...] = ()
 
     @property

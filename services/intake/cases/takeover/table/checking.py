@@ -95,7 +95,7 @@ class _RowTyper:
     _unchecked: deque[tuple[int, ReadRow]] = field(default_factory=deque)
     _spendings: dict[int, SpendingRow] = field(default_factory=dict)
     _spent_keys: dict[int, tuple[str, ...]] = field(default_factory=dict)
-    _spent_earlier: set[int] = field(default_factory=set)
+    _spent_earlier: dict[int, Refused] = field(default_factory=dict)
     _distinct_outcomes: dict[RowOutcome, RowOutcome] = field(default_factory=dict)
 
     def iter_rows_taken_out(self) -> Iterator[TakeoverRow]:
@@ -123,7 +123,9 @@ class _RowTyper:
         elif grant and not is_imported:
             self._spent_keys[index] = checked.keyed.keys_as_spending
             if any(isinstance(one, RowImportedAsSpending) for one in checked.problems):
-                self._spent_earlier.add(index)
+                self._spent_earlier[index] = RowImportedAsSpending()
+            elif checked.keyed.is_resemblance_known and read.id not in self.matching.answers:
+                self._spent_earlier[index] = RowResemblesSpending()
             self._spendings[index] = SpendingRow(
                 row=row.row,
                 sheet=row.sheet,
@@ -167,7 +169,7 @@ class _RowTyper:
         if self.needs_approval:
             checked.keyed = checked.keyed.model_copy(update={"answers": tuple(self._iter_answered_texts(read))})
         if checked.is_new and index in self._spent_earlier:
-            checked.problems.append(RowImportedAsSpending())
+            checked.problems.append(self._spent_earlier[index])
         doubt = next((one for one in checked.warnings if isinstance(one, RowResemblesSpending)), None)
         if doubt and checked.is_new and read.id not in self.matching.answers:
             checked.warnings.remove(doubt)
