@@ -393,6 +393,7 @@ commission:
   GET /calls/{act}/{procedure}/{call}/grants: payment-readers
   GET /calls/{act}/{procedure}/{call}/workbook: payment-readers
   GET /calls/{act}/{procedure}/{call}/orders-to-pay: account-readers
+  POST /calls/{act}/{procedure}/{call}/orders-to-pay: executor
   POST /sittings/{sitting}/corrections/roll-call: secretary
   POST /sittings/{sitting}/corrections/{application}/note: secretary
   POST /sittings/{sitting}/corrections/{application}/reasons: secretary

@@ -35,23 +35,23 @@ async def test_lost_standard_terms_are_found_while_they_are_in_use(office: Offic
     await verify_installation(world)
 
 
-@pytest.mark.parametrize(("first_reader", "accountant_pays"), [("official", True), ("auditor", False)])
+@pytest.mark.parametrize(("first_method", "accountant_pays"), [("POST", True), ("GET", False)])
 async def test_order_is_paid_by_the_accountant_or_the_treasury(
-    office: Office, monkeypatch: pytest.MonkeyPatch, first_reader: str, accountant_pays: bool
+    office: Office, monkeypatch: pytest.MonkeyPatch, first_method: str, accountant_pays: bool
 ) -> None:
     monkeypatch.setattr(Bank, "pay_new_orders", AsyncMock())
     grant = await Grant.start(office, PAID_INNOVATION[:-2])
     await grant.do("sign-contract", "commission A")
 
-    async def count_rows(reader: str) -> int:
+    async def count_rows(method: str) -> int:
         path = f"{COMMISSION}/calls/{build_edition('innovation').edition.code}/autumn/orders-to-pay"
-        response = await office.send(office.tokens[reader], "GET", path)
+        response = await office.send(office.tokens["official"], method, path)
         return len(list(load_workbook(BytesIO(response.content)).active.values)) - 1
 
-    assert await count_rows(first_reader) == 1
+    assert await count_rows(first_method) == accountant_pays
     order = await office.find("treasury", build_contract_order_path(grant.player.world.cases["A"].id))
     assert len(order["items"]) == (not accountant_pays)
-    assert await count_rows("official") == accountant_pays
+    assert await count_rows("POST") == await count_rows("GET") == accountant_pays
 
 
 async def test_file_of_a_report_is_guarded_like_that_of_a_message(office: Office) -> None:

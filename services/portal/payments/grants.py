@@ -66,11 +66,13 @@ def _list_batches(visit: PortalRequestContext, provider: str, rows: Sequence[Cal
 async def download_workbook(visit: PortalRequestContext) -> Response:
     segments = {name: encode_path_segment(value) for name, value in visit.request.path_params.items()}
     workbook = visit.request.url.path.rpartition("/")[2].removesuffix(".xlsx")
-    return await visit.proxy_file_download(f"/api/commission/v1{CALL_PATH.format_map(segments)}/{workbook}")
+    return await visit.proxy_file_download(
+        f"/api/commission/v1{CALL_PATH.format_map(segments)}/{workbook}", visit.request.method
+    )
 
 
 ROUTES: tuple[PageRoute, ...] = (
     ("/grants", grants_page, ()),
     (f"{CALL_PATH}/workbook.xlsx", download_workbook, ()),
-    (f"{CALL_PATH}/orders-to-pay.xlsx", download_workbook, ()),
+    (f"{CALL_PATH}/orders-to-pay.xlsx", download_workbook, ("POST",)),
 )

@@ -215,7 +215,7 @@ grants-sign-contract: {kk: "Шарттарға қол қою", ru: "Подпис
 grants-record-signature: {kk: "Қағаздағы қолдарды жазу", ru: "Записать подписи на бумаге", en: "Record signatures on paper"}
 grants-record-contract-payment: {kk: "Төлемдерді жазу", ru: "Записать выплаты", en: "Record the payments"}
 grants-confirm-request: {kk: "Жазбаларды растау", ru: "Подтвердить записи", en: "Confirm the entries"}
-grants-orders: {kk: "Бухгалтерге арналған кесте", ru: "Таблица для бухгалтера", en: "The accountant's table"}
+grants-orders: {kk: "Бухгалтерге беру (XLSX)", ru: "Передать бухгалтеру (XLSX)", en: "Give to the accountant (XLSX)"}
 grants-orders-how: {kk: "Төлем жазылғанша тапсырма кестеде қалады. Бұрын жүктелгені белгіленеді. Жүктелген тапсырма қазынашылық бағдарламасына берілмейді.", ru: "Поручение остаётся в ней, пока выплата не записана. Уже скачанные помечены. Скачанное поручение программа казначейства не получит.", en: "An order stays in it until its payment is recorded. Those downloaded before are marked. A treasury's program does not get a downloaded order."}
 grants-project: {kk: "Жоба", ru: "Проект", en: "Project"}
 grants-state: {kk: "Жағдайы", ru: "Состояние", en: "State"}

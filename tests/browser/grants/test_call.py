@@ -186,22 +186,27 @@ async def sign_contracts(department: Department, winners: list[Project]) -> None
     await clerk.submit({f"{one.id}.scan": ("signed.pdf", make_sample_scan_pdf(one.iin)) for one in winners})
 
 
-async def read_workbook(page: PlainPage, link: str) -> list[dict]:
-    headings, *rows = load_workbook(BytesIO(await page.download(text=link)), data_only=True).active.values
+async def give_to_accountant(page: PlainPage) -> list[dict]:
+    response = await page.http.post(page.find("form", "Give to the accountant").attrib["action"])
+    return read_workbook(response.raise_for_status().content)
+
+
+def read_workbook(content: bytes) -> list[dict]:
+    headings, *rows = load_workbook(BytesIO(content), data_only=True).active.values
     return [dict(zip(headings, row, strict=True)) for row in rows]
 
 
 async def pay(department: Department, winners: list[Project]) -> None:
     page = await department.open("executor", "/payments")
     await page.follow("a[href=/grants]")
-    orders = await read_workbook(page, "The accountant's table")
+    orders = await give_to_accountant(page)
     shown = [(row["BIN or IIN"], row["Account (IBAN)"], row["Sum, tenge"]) for row in orders]
     assert shown == [(one.iin, one.iban, one.amount) for one in winners]
     assert {row["Warning"] for row in orders} == {None}
-    assert all("may be paid" in row["Warning"] for row in await read_workbook(page, "The accountant's table"))
+    assert all("may be paid" in row["Warning"] for row in await give_to_accountant(page))
     await page.follow(text="Record the payments")
     await page.submit({"on": "2026-04-28"} | {f"{one.id}.reference": f"PP-{one.index}" for one in winners})
-    assert await read_workbook(page, "The accountant's table") == []
+    assert await give_to_accountant(page) == []
     page = await department.open("head", "/payments")
     await page.follow("a[href*=/selection/confirm-request]")
     await page.submit()

@@ -23,9 +23,12 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Cursor, PageSize, decode_cursor, encode_cursor
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
-from shared.web.command_execution import get_service_node
+from shared.texts.languages import Language
+from shared.web.access import allow_roles
+from shared.web.command_execution import build_event_actor, get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.commands import FilterText
+from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 from shared.web.read_your_writes import ReadYourWrites
@@ -82,22 +85,47 @@ async def download_call_workbook(
 
 @router.get(
     "/orders-to-pay",
-    summary="A call's payment orders without an outcome, as a table for the accountant",
+    summary="A call's payment orders that the accountant has, and that have no outcome",
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
 async def download_orders_to_pay(
     key: CallKey, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> Response:
-    """An order is left out if it is withheld, a treasury has fetched it, or an entry waits for a second official.
+    work, call = await _open_call(request, caller, key, CasePart.BANK_ACCOUNTS)
+    orders = [one for one in await queries.list_orders_to_pay(work, call) if one.downloaded_at]
+    return await _serve_orders(request, caller, orders, language)
 
-    An executor's or a head's download gives the orders to the accountant, so that no treasury gets them.
+
+@router.post(
+    "/orders-to-pay",
+    summary="Give a call's payment orders to the accountant, as a table",
+    dependencies=[Depends(allow_without_idempotency_key)],
+    response_class=Response,
+    responses=describe_file_response(XLSX_MEDIA_TYPE),
+)
+async def give_orders_to_accountant(
+    key: CallKey,
+    request: Request,
+    caller: Annotated[Caller, Depends(allow_roles(Role.EXECUTOR))],
+    language: RequestLanguage,
+) -> Response:
+    """No treasury gets these orders afterwards.
+
+    An order is left out if it is withheld, a treasury has fetched it, or an entry waits for a second official.
     """
     work, call = await _open_call(request, caller, key, CasePart.BANK_ACCOUNTS)
-    orders = await queries.list_orders_to_pay(work, call)
     provider = call.edition.procedure.provider.code
-    if any(caller.has_role(role, provider=provider) for role in (Role.EXECUTOR, Role.HEAD)):
-        orders = [one for one in orders if await _take_for_accountant(request, work, one)]
+    caller.require_service_provider_role(Role.EXECUTOR, provider=provider)
+    work.actor = build_event_actor(caller, Role.EXECUTOR, provider=provider)
+    orders = await queries.list_orders_to_pay(work, call)
+    taken = [one for one in orders if await _take_for_accountant(request, work, one)]
+    return await _serve_orders(request, caller, taken, language)
+
+
+async def _serve_orders(
+    request: Request, caller: Caller, orders: list[queries.OrderToPay], language: Language
+) -> Response:
     await log_data_access(request, caller, {one.money.case.application for one in orders})
     content = await asyncio.to_thread(workbooks.write_orders_workbook, orders, language)
     return _serve_workbook(content, "orders-to-pay.xlsx")
