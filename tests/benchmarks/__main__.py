@@ -28,6 +28,7 @@ BENCHMARK_NAMES = (
     "feed",
     "rebuild",
     "sockets",
+    "backup",
     "growth",
     "sweep",
     "protocol",
