@@ -13,6 +13,7 @@ from typing import Any, Self
 import httpx
 
 from deploy.postgres.embedded import EmbeddedPostgres
+from reglament.settings import Settings
 from reglament.stack.control import ProcessStatus, StackNotRunning, read_stack_state
 from tests.faults.process import ProcessIdentity, find_free_port
 from tests.faults.process import find_process_tree as family_of
@@ -34,13 +35,17 @@ class StackProcess:
     port: int = field(default_factory=find_free_port)
     known_processes: set[ProcessIdentity] = field(default_factory=set)
     kept_down_at: float = 0.0
+    variables: dict[str, str] = field(default_factory=dict)
 
     def __enter__(self) -> Self:
+        self.start()
+        return self
+
+    def start(self) -> None:
         """Start the stack with `replicas` workers and API processes per service."""
         self.home.mkdir(mode=0o700, parents=True, exist_ok=True)
         counts = ["--brokers", self.brokers, "--workers", self.replicas, "--apis", self.replicas]
         self.process = start_reglament(["stack", *map(str, counts)], self._environment, self._output_path)
-        return self
 
     def __exit__(self, *_: object) -> None:
         self.known_processes |= family_of(self.process.pid)
@@ -61,7 +66,17 @@ class StackProcess:
     @property
     def _environment(self) -> dict[str, str]:
         overrides = {"REGLAMENT_HOME": str(self.home), "PORT": str(self.port), "OTEL_EXPORTER_OTLP_ENDPOINT": ""}
-        return {name: value for name, value in os.environ.items() if name != "KAFKA_BOOTSTRAP"} | overrides
+        return (
+            {name: value for name, value in os.environ.items() if name != "KAFKA_BOOTSTRAP"}
+            | overrides
+            | self.variables
+        )
+
+    @property
+    def databases(self) -> "Settings | AdministratorAccess":
+        if "POSTGRES_HOST" in self.variables:
+            return Settings.from_environment({**self.variables, "SECRETS": str(self.home / "secrets")})
+        return AdministratorAccess(self.home)
 
     def list_processes(self) -> list[ProcessStatus]:
         """Return the stack's long-running processes, as `reglament ps` lists them."""

@@ -15,7 +15,7 @@ from tests.faults import damage
 from tests.faults.journal import Journal, RetryingTransport
 from tests.faults.outcomes import find_deviations
 from tests.faults.plans import GRANT_PROCEDURE
-from tests.faults.stack import AdministratorAccess, StackProcess
+from tests.faults.stack import StackProcess
 from tests.faults.system_chaos import open_nodes
 from tests.faults.workload import Workload, run_workload
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
@@ -60,21 +60,24 @@ class StackChaosRun:
                     tasks.create_task(self._measure_recovery(victim))
         await self.stack.wait_until_ready()
         await self.workload.finish()
-        await self._wait_until_idle()
+        await self.wait_until_idle()
 
     async def find_damage(self) -> dict[str, list[str]]:
         """Describe, by area, everything that was lost, duplicated, altered, reordered, stuck, projected wrongly or
         ended unexpectedly.
         """
         problems_by_area = await self.workload.find_damage()
+        return {"processes": self.failures, "events": await self.find_damaged_events()} | problems_by_area
+
+    async def find_damaged_events(self) -> list[str]:
         report = await self.stack.run_cli("verify", "--json", exit_codes=(0, 1))
         problems = [str(difference) for difference in report["differences"]]
-        async with open_nodes(AdministratorAccess(self.stack.home)) as nodes:
+        async with open_nodes(self.stack.databases) as nodes:
             stores = {service: node.store for service, node in nodes.items()}
             self.event_count = sum((await damage.count_own_events(stores)).values())
             problems += await damage.find_damage(stores, self.workload.journal.list_commands())
             problems += [] if self.workload.failures else await self._find_deviations(stores)
-        return {"processes": self.failures, "events": problems} | problems_by_area
+        return problems
 
     async def _find_deviations(self, stores: dict[str, EventStore]) -> list[str]:
         drivers = self.workload.drivers
@@ -115,13 +118,13 @@ class StackChaosRun:
             await asyncio.sleep(0.1)
         self.recoveries.append(time.monotonic() - max(started_at, self.stack.kept_down_at))
 
-    async def _wait_until_idle(self) -> None:
+    async def wait_until_idle(self) -> None:
         """Wait until all services have caught up or the timeout expires.
 
         After a timeout, the checks report what is missing.
         """
         deadline = time.monotonic() + TEST_TIMEOUT_SECONDS
-        async with open_nodes(AdministratorAccess(self.stack.home)) as nodes:
+        async with open_nodes(self.stack.databases) as nodes:
             while await damage.list_lagging(nodes) and time.monotonic() < deadline:
                 await asyncio.sleep(0.3)
 

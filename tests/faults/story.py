@@ -54,9 +54,12 @@ class RealTimeDriver(ExampleCaseDriver):
 
     async def play_all_actions(self) -> dict[str, Any]:
         for act in self.example_case.acts:
-            now = self._format_local_time(await self.stage.now())
-            await self.perform_action_now(act.model_copy(update={"at": now, "receipt": None}))
+            await self.perform_at_current_time(act)
         return self.state
+
+    async def perform_at_current_time(self, act: ScriptedCaseAction) -> None:
+        now = self._format_local_time(await self.stage.now())
+        await self.perform_action_now(act.model_copy(update={"at": now, "receipt": None}))
 
     async def fetch_case_state(self, after: str) -> dict[str, Any]:
         while True:

@@ -1,7 +1,6 @@
 """Unpacks Debian's Kannel, and runs `kannel_scenarios.py` against it in a network namespace of its own."""
 
 import os
-import re
 import shutil
 import subprocess
 import sys
@@ -10,16 +9,9 @@ from pathlib import Path
 import pytest
 
 from tests.support.namespaces import IN_EMPTY_NETWORK
+from tests.support.system_packages import unpack_packages
 
 pytestmark = [pytest.mark.exhaustive, pytest.mark.server]
-
-
-def unpack_kannel(folder: Path) -> None:
-    """Also unpack the libraries that this machine lacks. Installing the package would start a public service."""
-    plan = subprocess.check_output(["apt-get", "install", "--simulate", "--no-install-recommends", "kannel"], text=True)
-    subprocess.run(["apt-get", "download", "kannel", *re.findall(r"(?m)^Inst (lib\S+)", plan)], cwd=folder, check=True)
-    for package in folder.glob("*.deb"):
-        subprocess.run(["dpkg", "-x", package, folder], check=True)
 
 
 def test_real_kannel_carries_sms_with_the_shipped_configuration(tmp_path: Path) -> None:
@@ -29,7 +21,7 @@ def test_real_kannel_carries_sms_with_the_shipped_configuration(tmp_path: Path) 
         pytest.skip(f"needs {', '.join(missing)}")
     if subprocess.run([*IN_EMPTY_NETWORK, "true"], check=False).returncode:
         pytest.skip("this user may not create a network namespace")
-    unpack_kannel(tmp_path)
+    unpack_packages(tmp_path, "kannel")
     scenarios = [sys.executable, "-m", "pytest", "-q", str(Path(__file__).with_name("kannel_scenarios.py"))]
     command = [*IN_EMPTY_NETWORK, "sh", "-c", 'ip link set lo up && exec "$@"', "sh", *scenarios]
     subprocess.run(command, env=environment, check=True)
