@@ -14,6 +14,8 @@ GOALS_RELEASE_COMMIT = "dd443b40"
 """The release against which the goals for protocols and lists were set."""
 SPEED_GOALS_RELEASE_COMMIT = "6d8ba1e1"
 """The release against which the goals for pages and for a region were set."""
+GROWTH_GOALS_RELEASE_COMMIT = "64a31c42"
+"""The release against which the goals for years of data were set."""
 
 
 def build_release_goal(beside: str, at_most: float, aim: float) -> Goal:
@@ -24,6 +26,10 @@ def build_release_goal(beside: str, at_most: float, aim: float) -> Goal:
 def build_speed_goal(beside: str, goal: Goal) -> Goal:
     """Return a page's or a region's goal, or an empty one if `beside` is not the release against which it was set."""
     return goal if beside == SPEED_GOALS_RELEASE_COMMIT else Goal()
+
+
+def build_growth_goal(beside: str, at_most: float, aim: float) -> Goal:
+    return Goal(at_most, aim, lower_is_better=True) if beside == GROWTH_GOALS_RELEASE_COMMIT else Goal()
 
 
 @contextmanager
