@@ -69,7 +69,7 @@ async def _measure_release(release: Path, megabytes: int) -> dict[str, float]:
             await _insert_scans(EmbeddedPostgres(folder / "home"), megabytes)
             with_scans = await _measure_series(program, folder / "with")
             await program.communicate(b"\n")
-    return {name: value - without_scans[name] for name, value in with_scans.items()}
+    return {name: max(value - without_scans[name], 0) for name, value in with_scans.items()}
 
 
 async def _measure_series(program: asyncio.subprocess.Process, series: Path) -> dict[str, float]:

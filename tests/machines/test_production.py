@@ -38,7 +38,7 @@ from tests.machines.production.replicated_postgres import (
 from tests.machines.production.users import WatchedCase, log_in_with_many_roles, upload_large_scans
 from tests.support.certificates import create_listener_pem
 from tests.support.system_packages import unpack_packages
-from tests.support.waiting import eventually, run_in_background
+from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually, run_in_background
 from tests.support.webhooks import run_receiver
 
 pytestmark = [pytest.mark.alone, pytest.mark.exhaustive, pytest.mark.timeout(1800)]
@@ -167,6 +167,7 @@ async def test_prescribed_set_up_loses_nothing_within_its_memory_limits(site: Si
         run = await start_workload(site, running)
         operator = run.workload.stages[HARDSHIP_PROCEDURE].operator
         await log_in_with_many_roles(page, operator)
+        operator.http.timeout = TEST_TIMEOUT_SECONDS  # A login that timed out cannot be sent again.
         watched = await WatchedCase.open(run.workload, page, site.tls)
         scans = await upload_large_scans(operator.http, site.tls)
 
