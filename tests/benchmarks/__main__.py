@@ -34,6 +34,8 @@ BENCHMARK_NAMES = (
     "protocol",
     "people",
     "import",
+    "payments",
+    "indexation",
     "calculation",
     "diagrams",
 )

@@ -47,13 +47,15 @@ async def wait_until_idle(pid: int) -> float:
 
 
 @asynccontextmanager
-async def track_peak_memory(pid: int) -> AsyncIterator[Counter[str]]:
+async def track_peak_memory(pid: int, without: str = "") -> AsyncIterator[Counter[str]]:
     """Yield a counter that holds a process tree's megabytes by process name, at the moment when their sum was highest."""
     peak = Counter[str]()
 
     async def sample_forever() -> None:
         while True:
-            if (sample := await asyncio.to_thread(read_megabytes_by_name, pid)).total() > peak.total():
+            sample = await asyncio.to_thread(read_megabytes_by_name, pid)
+            del sample[without]
+            if sample.total() > peak.total():
                 peak.clear()
                 peak.update(sample)
             await asyncio.sleep(MEMORY_SAMPLE_SECONDS)

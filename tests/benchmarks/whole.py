@@ -50,6 +50,7 @@ REST_METRIC, MEMORY_METRIC = "CPU at rest, all processes", "peak memory, all pro
 LIMITS_BY_RELEASE = {
     "dd443b40": [(1, 0.7), (1, 0.7), (None, None), (None, None)],
     "6d8ba1e1": [(0.75, 0.55), (0.85, 0.6), (0.4, 0.15), (1, 0.8)],
+    "64a31c42": [(1, 0.7), (1, 0.7), (None, None), (None, None)],
 }
 """The highest ratio and the aim for the CPU time at each concurrency, for the CPU time at rest, and for the memory."""
 SEATS = {"chair": "chair", "deputy": "deputy", "member-1": "member", "secretary": "secretary"}
