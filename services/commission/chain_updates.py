@@ -12,13 +12,12 @@ from shared.case.money.payment_details import get_payment_details
 from shared.case.money.payment_status import ZERO_TENGE
 from shared.case.obligations.grant import get_earlier_obligations
 from shared.case.obligations.succession import summarize_obligations
-from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.money import Standing, StandingChanged
 from shared.contracts.obligations import ObligationsInherited
 from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.revocations import GrantRevoked
-from shared.contracts.successors import DebtDisputeChanged
+from shared.contracts.successors import DebtDisputeChanged, DecisionCancelled
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 
@@ -35,8 +34,10 @@ async def when_case_changes_then_update_its_chain(work: UnitOfWork, row: EventRo
 
 async def when_payment_changes_then_update_later_obligations(work: UnitOfWork, row: EventRow) -> None:
     """A cancelled decision is paid until it is replaced, and the day of its payment may start a successor's time limits."""
+    if all(event.type != DecisionCancelled.name() for event in await work.load_events(row.subject or "")):
+        return  # This spares parsing each case of a pay list.
     case = await load_case(work, row.subject or "")
-    if case.procedure.obligations and find_decision_cancelled_event(case):
+    if case.procedure.obligations:
         await when_case_changes_then_update_its_chain(work, row)
 
 

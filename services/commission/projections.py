@@ -17,13 +17,13 @@ from services.commission.sitting.case_summary import build_case_details_for_comm
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case
 from shared.case.checklist import collect_checklist_answers
-from shared.case.loading import build_case
 from shared.case.money.benefit_texts import build_benefit_dropdown_label, get_benefit_amount_unit
 from shared.case.people.assignees import get_assigned_executor
 from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.case.people.representation import iter_offices_that_may_read_case
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
+from shared.case.routine_events import is_reminder_or_benefit_payment
 from shared.case.successors import get_original_application_id
 from shared.contracts.canonical import canonical
 from shared.contracts.commission import ApplicationScheduled
@@ -100,7 +100,7 @@ class CommissionCaseEntry:
 
 
 def project_commission_case_row(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
-    case = build_case(COMMISSION_SERVICE_NAME, subject, rows, context.keys, context.editions)
+    case = context.get_case(COMMISSION_SERVICE_NAME, subject, rows)
     if not case.get_steps_of_kind(CONVENE_SITTING_STEP_KIND):
         return []
     own_steps = [o for o in case.progress.open_steps if STEP_KINDS[o.step.kind].service == COMMISSION_SERVICE_NAME]
@@ -196,6 +196,7 @@ COMMISSION_CASES_PROJECTION = Projection(
     person_column="person",
     fold_version=9,
     inputs_version=get_all_calendar_data_versions,
+    ignores=is_reminder_or_benefit_payment,
 )
 
 

@@ -22,6 +22,7 @@ from shared.case.examination import EXAMINATION_STEP_KIND, summarize_examination
 from shared.case.loading import build_case, may_have_step_of_kind
 from shared.case.people.parties import get_applicant_and_representative_accounts
 from shared.case.projections import is_case_event, load_regulation_editions_for_projection
+from shared.case.routine_events import is_routine_event
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
 from shared.contracts.intake import AnyRegistered
 from shared.kernel.postgres.pool import DbPool
@@ -162,6 +163,7 @@ EXAMINATIONS_PROJECTION = Projection(
     build_examination_read_model_row,
     fold_version=2,
     inputs_version=get_all_calendar_data_versions,
+    ignores=is_routine_event,
 )
 DECIDING_BODIES_PROJECTION = Projection(
     "bodies",

@@ -50,6 +50,7 @@ class CalculatedFromEvents:
 
     progress: CaseProgress | None = None
     time_limits: Sequence[Any] | None = None
+    messages: Sequence[Any] | None = None
 
 
 def get_case_data_owner(registered: AnyRegistered, procedure: Procedure) -> DataOwner:

@@ -20,7 +20,7 @@ from shared.contracts.sensitive import SensitiveModel
 from shared.contracts.topics import topic_of
 from shared.kernel.commands.cache import get_cached_or_build, get_cached_or_parse_event
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.store.event_store import EventRow, EventStore, NewEventRow
 from shared.kernel.store.read_sql import SELECT_EVENTS_SQL
 from shared.kernel.store.vault import KeyRing
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
@@ -138,10 +138,10 @@ async def load_case(work: UnitOfWork, application: UUID | str) -> Case:
     """Load an application's case, once per unit of work. Raises UnknownApplication or EventDependencyMissing."""
     subject = str(application)
     if subject not in work.loaded_subjects:
-        rows = await work.load_events(subject)
+        rows = await work.load_events_to_observe(subject)
         if not rows:
             raise refusals.UnknownApplication
-        built = work.read_scope.built if work.read_scope else {}
+        built = work.read_scope.built if work.read_scope and not isinstance(rows[-1], NewEventRow) else {}
         if subject not in built:
             built[subject] = await _parse_case(work, subject, rows)
         work.loaded_subjects[subject] = built[subject].copy() if work.read_scope else built[subject]

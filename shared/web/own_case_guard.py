@@ -2,11 +2,12 @@
 
 `CommandRequest.execute` runs each handler inside this guard, so a new command is covered without any code of its own.
 The guard checks after the handler and before the commit, because only then are the caller's role and the affected cases
-known.
+known. Work in chunks is also checked before each chunk's cases are released.
 """
 
 from collections.abc import Awaitable, Mapping
 from dataclasses import dataclass
+from functools import partial
 from typing import TypeVar
 from uuid import UUID
 
@@ -44,6 +45,8 @@ class OfficialInOwnCaseGuard:
         This refusal replaces most others. Otherwise a party would be asked to correct or sign a command that they can
         never send.
         """
+        check_affected_cases = partial(self._check_affected_cases, work)
+        work.checks_before_release.append(check_affected_cases)
         try:
             result = await handler
         except Forbidden:
@@ -58,8 +61,13 @@ class OfficialInOwnCaseGuard:
                 ],
             )
             raise
-        await self._require_official_not_party_to_cases(work, self._list_affected_cases(work))
+        finally:
+            work.checks_before_release.remove(check_affected_cases)
+        await check_affected_cases()
         return result
+
+    async def _check_affected_cases(self, work: UnitOfWork) -> None:
+        await self._require_official_not_party_to_cases(work, self._list_affected_cases(work))
 
     async def _require_official_not_party_to_cases(self, work: UnitOfWork, cases: list[Case]) -> None:
         if work.actor.role not in ROLES_ALLOWED_IN_OWN_CASE:

@@ -23,6 +23,7 @@ from tests.simulation.hand_overs import check_deliveries
 from tests.simulation.model.ledger import Fact
 from tests.simulation.office import COMMISSION, EXPERTS, INTAKE, Json
 from tests.simulation.player import Player
+from tests.simulation.skipped_work import check_skipped_work
 from tests.simulation.violations import require
 from tests.simulation.world import PAYMENTS, KnownCase, World
 
@@ -65,6 +66,7 @@ async def audit(player: Player, is_final: bool = False) -> list[Chain]:
     await player.settle()
     world = player.world
     await _check_no_dead_letters(world)
+    await check_skipped_work(world)
     chains = [[await _load(world, known) for known in chain] for chain in world.chains.values()]
     cases = [audited for chain in chains for audited in chain]
     await _check_register(world, chains)

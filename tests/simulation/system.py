@@ -216,6 +216,7 @@ async def run_simulated_system(folder: Path) -> AsyncIterator[SimulatedSystem]:
             "shared.web.available_commands.dry_run_candidate_commands": system.dry_run_wanted_commands,
             "shared.documents.rendering.compile_in_subprocess": system.compile_document,
             "shared.documents.issuing.append_pdf_pages": system.append_signature_page,
+            "shared.kernel.commands.chunks.MAX_CASES_IN_MEMORY": 2,
             "shared.kernel.subscriptions.pacing.MAX_PAUSE_SECONDS": 0,
             "shared.kernel.runtime.failpoints.trigger_test_failpoint": system.crash_if_chosen,
             "services.intake.agencies.feed.subscription.PAUSE_BETWEEN_BATCHES_SECONDS": 0,

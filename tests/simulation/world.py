@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 from typing import Any
 from unittest.mock import patch
+from uuid import UUID
 
 from reglament.demo.environment import make_fictional_iban
 from reglament.demo.people import make_valid_iin_or_bin
@@ -48,6 +49,7 @@ class World:
     office: Office
     cases: dict[str, KnownCase] = field(default_factory=dict)
     days: list[date] = field(default_factory=list)
+    audited_events: set[tuple[str, UUID]] = field(default_factory=set)
     _seen_events: int = 0
     _applicant_tokens: dict[str, str] = field(default_factory=dict)
 

@@ -94,8 +94,14 @@ def build_messages_with_trigger_events(case: Case) -> list[tuple[CaseEvent, dict
     """Return all messages of the case in order, each paired with the event that triggers it.
 
     A case that was registered under the wrong IIN has no messages, because they would go to the stranger who has that
-    IIN.
+    IIN. Several read models share the messages, so do not modify them.
     """
+    if case.calculated.messages is None:
+        case.calculated.messages = _build_messages(case)
+    return list(case.calculated.messages)
+
+
+def _build_messages(case: Case) -> list[tuple[CaseEvent, dict[str, Any]]]:
     if is_annulment_pending_or_done(case):
         return []
     events = (f for f in case.events.values() if f not in case.progress.late_events)

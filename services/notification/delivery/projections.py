@@ -20,6 +20,7 @@ from shared.case.case import Case
 from shared.case.people.address import get_applicant_address
 from shared.case.people.representation import iter_offices_that_may_read_case
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
+from shared.case.routine_events import is_pay_list_confirmation
 from shared.contracts.result import ResultIssued
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.projection import Projection, ReadModelRows
@@ -99,6 +100,7 @@ UNDELIVERED_NOTICES_PROJECTION = Projection(
     build_undelivered_rows,
     person_column="person",
     inputs_version=get_all_calendar_data_versions,
+    ignores=is_pay_list_confirmation,
 )
 
 

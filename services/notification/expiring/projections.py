@@ -10,6 +10,7 @@ from services.notification.cabinet.projections import SERVICE_NAME
 from services.notification.deadline.benefit_end import calculate_reminder_period, find_end_of_standing_benefit
 from shared.case.people.representation import get_representative
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
+from shared.case.routine_events import is_pay_list_confirmation
 from shared.case.successors import get_original_application_id
 from shared.contracts.notification import BenefitEndAnnounced
 from shared.kernel.projections.projection import Projection, ReadModelRows
@@ -86,7 +87,13 @@ def build_expiring_rows(subject: str, rows: list[EventRow], context: ProjectionC
 
 
 EXPIRING_BENEFITS_PROJECTION = Projection(
-    "expiring", CREATE_TABLE_SQL, is_case_event, load_projection_context, build_expiring_rows, person_column="person"
+    "expiring",
+    CREATE_TABLE_SQL,
+    is_case_event,
+    load_projection_context,
+    build_expiring_rows,
+    person_column="person",
+    ignores=is_pay_list_confirmation,
 )
 
 

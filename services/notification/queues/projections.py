@@ -24,6 +24,7 @@ from pydantic_core import to_json
 from services.notification.cabinet.projections import get_calendar_and_display_names_version
 from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID, build_task_read_model_rows
 from shared.case.projections import is_case_event, load_projection_context
+from shared.case.routine_events import is_pay_list_confirmation
 from shared.identity.roles import Role
 from shared.kernel.postgres.pool import DbPoolOrConnection
 from shared.kernel.projections.projection import Projection
@@ -223,6 +224,7 @@ WORK_QUEUE_PROJECTION = Projection(
     person_column="person",
     fold_version=17,
     inputs_version=get_calendar_and_display_names_version,
+    ignores=is_pay_list_confirmation,
 )
 
 

@@ -13,6 +13,7 @@ from services.notification.queues.projections import (
 )
 from shared.case.loading import load_case
 from shared.contracts.topics import READERS
+from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
@@ -97,9 +98,10 @@ async def escalate_cases(node: ServiceNode, applications: Sequence[str]) -> int:
 
 async def _escalate_in_one_commit(node: ServiceNode, applications: Sequence[str]) -> int:
     work = await node.begin_unit_of_work()
-    await work.prefetch_events(applications)
-    for application in applications:
-        await _escalate_case(work, application)
+    async for chunk in iter_releasing_chunks(work, applications):
+        await work.prefetch_events(chunk)
+        for application in chunk:
+            await _escalate_case(work, application)
     await work.commit()
     return len(work.pending_rows)
 

@@ -33,7 +33,7 @@ async def compare_read_models_with_events(
     condition = "subject > $1 and subject <= $2" if last else "subject > $1"
     query = " union ".join(f"select distinct subject from views.{p.projection.name} where {condition}" for p in group)
     projected_subjects = {row["subject"] for row in await pool.fetch(query, after, *([last] if last else []))}
-    differences = await _find_differences(group, projected_subjects.union(stored_subjects))
+    differences = await find_differences(group, projected_subjects.union(stored_subjects))
     for _ in range(RECHECK_ATTEMPTS):
         if not differences:
             break
@@ -41,7 +41,7 @@ async def compare_read_models_with_events(
         differing = [p for p in group if any(view == p.projection.name for view, _ in differences)]
         if lagging := await _report_lagging(differing):
             return lagging, None
-        again = await _find_differences(differing, {subject for _, subject in differences})
+        again = await find_differences(differing, {subject for _, subject in differences})
         differences = {place: message for place, message in again.items() if place in differences}
     for view in () if last else (projector.projection for projector in group):
         if view.totals and await pool.fetchval(view.totals.format_check_sql(view.name)):
@@ -62,7 +62,7 @@ async def _report_lagging(projectors: Sequence[Projector]) -> list[ConsistencyPr
     ]
 
 
-async def _find_differences(group: Sequence[Projector], subjects: Iterable[str]) -> dict[tuple[str, str], str]:
+async def find_differences(group: Sequence[Projector], subjects: Iterable[str]) -> dict[tuple[str, str], str]:
     """Describe how the stored rows differ from recomputed ones, by read model and subject.
 
     A subject that waits for a missing event keeps its old rows. That does not count as a difference.

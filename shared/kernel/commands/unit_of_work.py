@@ -5,7 +5,7 @@ integration events, which are written in the same transaction.
 """
 
 import json
-from collections.abc import Callable, Iterable, Sequence, Set
+from collections.abc import Awaitable, Callable, Iterable, Sequence, Set
 from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
@@ -101,6 +101,7 @@ class UnitOfWork:
     - `unencrypted_events`: the integration events whose sensitive fields stay readable, because an agency reads them.
     - `loaded_subjects`: objects built from integration events, such as cases, keyed by id.
     - `read_scope`: what this request's other reads and dry runs have loaded. With it, nothing can be committed.
+    - `checks_before_release`: checks that need the loaded cases, and so cannot wait for the end of work in chunks.
     """
 
     store: EventStore
@@ -115,6 +116,10 @@ class UnitOfWork:
     loaded_subjects: dict[str, Any] = field(default_factory=dict)
     read_scope: ReadScope | None = None
     pending_rows: list[NewEventRow] = field(default_factory=list)
+    checks_before_release: list[Callable[[], Awaitable[None]]] = field(default_factory=list)
+    _released: set[str] = field(default_factory=set)
+    _rows_before_rehearsal: Sequence[NewEventRow] = ()
+    _consistency_token: str = ""
     _pending_documents: list[tuple[UUID, bytes]] = field(default_factory=list)
     _security_entries: list[SecurityEntry] = field(default_factory=list)
     _stream_heads: dict[str, StreamHead] = field(default_factory=dict)
@@ -141,6 +146,8 @@ class UnitOfWork:
         self._prefetch_hint.streams.append(stream)
         rows = self._prefetched.pop(stream)
         self._remember_stream_head(stream, rows)
+        if stream in self._released:
+            rows = self._add_queued_rows(stream, rows)
         aggregate = cache.replay_aggregate_using_snapshot_cache(
             cls, self._snapshots.pop(stream, None), rows, self._keys, partial(self._get_domain_event, cls)
         )
@@ -234,6 +241,40 @@ class UnitOfWork:
         self._remember_stream_head(own_stream, [row for row in rows if row.stream == own_stream])
         return rows
 
+    async def load_events_to_observe(self, subject: str) -> list[EventRow]:
+        """Return the events for an entry of `loaded_subjects`. After its release, they include the queued ones."""
+        rows = await self.load_events(subject)
+        if subject in self._released:
+            return self._add_queued_rows(self._get_integration_event_stream_name(subject), rows)
+        return rows
+
+    def list_loaded_names(self) -> set[str]:
+        """Return the subjects and streams that are in memory."""
+        shared = (*self.read_scope.subjects, *self.read_scope.streams) if self.read_scope else ()
+        return {*self.loaded_subjects, *self._aggregates, *self._prefetched, *shared}
+
+    async def release_loaded(self, names: Iterable[str]) -> None:
+        """Free these subjects and streams, but remember the versions that were read. Use `iter_releasing_chunks`.
+
+        An aggregate stays if it has unsaved events, or is a cached one, such as a budget, that many cases share.
+        """
+        for check in self.checks_before_release:
+            await check()
+        holders: list[dict[str, Any]] = [self.loaded_subjects, self._aggregates, self._prefetched, self._snapshots]
+        if scope := self.read_scope:
+            holders += [scope.subjects, scope.streams, scope.built]
+        for name in names:
+            aggregate = self._aggregates.get(name)
+            if aggregate and (aggregate.is_cached or aggregate.pending_events):
+                continue
+            if aggregate or name in self.loaded_subjects:
+                self._released.add(name)
+            for holder in holders:
+                holder.pop(name, None)
+        self._rows_for_tracing = {
+            id_: row for id_, row in self._rows_for_tracing.items() if row.subject in self.loaded_subjects
+        }
+
     def parse_event(self, cls: type[IntegrationEventT], row: EventRow) -> IntegrationEventT:
         """Parse an integration event, and decrypt its personal fields if the vault has the keys."""
         return cache.get_cached_or_parse_event(
@@ -294,6 +335,8 @@ class UnitOfWork:
             _aggregates={stream: deepcopy(loaded) for stream, loaded in self._aggregates.items() if stream in changed},
             _stream_heads={stream: self._stream_heads[stream] for stream in changed},
             _keys=self._keys,
+            _released=self._released.copy(),
+            _rows_before_rehearsal=(*self._rows_before_rehearsal, *self.pending_rows),
             read_scope=self.read_scope,
         )
 
@@ -308,6 +351,8 @@ class UnitOfWork:
 
     def save_aggregate(self, aggregate: Aggregate) -> None:
         """Queue the aggregate's new domain events, and the integration events that they translate to."""
+        is_current = aggregate.id not in self._released or self._aggregates.get(aggregate.id) is aggregate
+        assert is_current, "the aggregate was released: load it again"
         self._aggregates[aggregate.id] = aggregate
         if aggregate.change_signal and aggregate.pending_events:
             self._change_signals += (aggregate.change_signal,)
@@ -318,10 +363,11 @@ class UnitOfWork:
             for subject, stored_event in self.service.publish(event, aggregate, self):
                 self.record_integration_event(subject, stored_event)
 
-    def record_integration_event(self, subject: str, event: PublicFact) -> UUID:
+    def record_integration_event(self, subject: str, event: PublicFact, *, is_awaited: bool = True) -> UUID:
         """Queue an integration event for the commit, and return the event's id.
 
         `subject` is what the event is about, such as an application. If it already has events, they must be read first.
+        The read-your-writes token names the last event that `is_awaited`.
         """
         stream = self._get_integration_event_stream_name(subject)
         if stream not in self._stream_heads:
@@ -329,6 +375,8 @@ class UnitOfWork:
         data = self._serialize_integration_event(subject, event)
         check_event_size(data)
         row = self._queue_event_row(stream, subject, event.name(), data, event.version)
+        if is_awaited:
+            self._consistency_token = f"{stream}@{row.version}"
         link_event_spans(
             self._rows_for_tracing[i] for i in get_causal_dependencies(event) if i in self._rows_for_tracing
         )
@@ -401,11 +449,11 @@ class UnitOfWork:
         )
 
     def build_consistency_token(self) -> str:
-        """Return the read-your-writes token, `service:subject@version`, of the last queued integration event.
+        """Return the read-your-writes token, `service:subject@version`, of the last awaited integration event.
 
         Return an empty string if no such event is queued.
         """
-        return next((f"{r.stream}@{r.version}" for r in reversed(self.pending_rows) if r.subject), "")
+        return self._consistency_token
 
     # -- internals
 
@@ -422,7 +470,16 @@ class UnitOfWork:
     def _get_integration_event_stream_name(self, subject: str) -> str:
         return f"{self.service.name}:{subject}"
 
+    def _add_queued_rows(self, stream: str, stored: list[EventRow]) -> list[EventRow]:
+        """Leave out what another writer has added to the stream since its first read. Writing to it raises Conflict."""
+        queued = [row for row in chain(self._rows_before_rehearsal, self.pending_rows) if row.stream == stream]
+        version_read = self._stream_heads[stream].version - len(queued)
+        earlier = [row for row in stored if row.stream != stream or row.version <= version_read]
+        return earlier + cast("list[EventRow]", queued)
+
     def _get_domain_event(self, cls: type[Aggregate], row: EventRow) -> DomainEvent:
+        if cls.is_cached:  # Its snapshot is cached instead.
+            return self._parse_domain_event(cls, row)
         return cache.get_cached_or_parse_event(row, self._keys, lambda: self._parse_domain_event(cls, row))
 
     def _parse_domain_event(self, cls: type[Aggregate], row: EventRow) -> DomainEvent:

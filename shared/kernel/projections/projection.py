@@ -62,6 +62,7 @@ class Projection:
       `organisation:…`.
     - `totals`: counts and sums of the rows that are kept in a second table.
     - `find_dependents`: returns the other subjects whose rows these events change, if `fold` reads several subjects.
+    - `ignores`: selects the relevant events that cannot change a row. Only the live subscription skips them.
     """
 
     name: str
@@ -75,6 +76,7 @@ class Projection:
     stream_kind: str | None = None
     totals: Totals | None = None
     find_dependents: Callable[[EventStore, Sequence[EventRow]], Awaitable[set[str]]] | None = None
+    ignores: Callable[[EventRow], bool] | None = None
 
     @property
     def event_filter(self) -> str:
@@ -93,6 +95,11 @@ class Projection:
         if self.stream_kind is None:
             return row.subject or ""
         return row.stream if row.subject is None and row.stream.startswith(f"{self.stream_kind}:") else ""
+
+    def find_subject_to_update(self, row: EventRow) -> str | None:
+        """Return the subject whose rows this new event can change, if any."""
+        subject = self.get_event_subject_id(row)
+        return subject if subject and self.is_relevant(row) and not (self.ignores and self.ignores(row)) else None
 
     @property
     def definition_fingerprint(self) -> str:

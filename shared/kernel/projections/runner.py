@@ -23,6 +23,7 @@ from shared.kernel.projections.rebuild import ensure_read_model_built
 from shared.kernel.runtime import failpoints
 from shared.kernel.store.event_store import PERSON_ERASED_NOTIFY_PAYLOAD, EventRow, EventStore
 from shared.kernel.subscriptions import held_events
+from shared.kernel.subscriptions.batch_parts import split_batch
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest, HeldBackEvent
 from shared.kernel.subscriptions.pacing import BatchPacer
 from shared.kernel.subscriptions.reactions import EventHandlerRunner
@@ -95,7 +96,16 @@ async def run_projections(
     for projector in projectors:
         await ensure_read_model_built(projector)
 
+    def find_subject_to_load(row: EventRow) -> str | None:
+        if reactor and reactor.reacts_to(row):
+            return row.subject
+        return next(filter(None, (p.projection.find_subject_to_update(row) for p in projectors)), None)
+
     async def process_batch(batch: SubscriptionBatch) -> None:
+        for part in split_batch(batch, find_subject_to_load):
+            await process_part(part)
+
+    async def process_part(batch: SubscriptionBatch) -> None:
         held_back = (
             await held_events.find_held_back_events_to_recheck(
                 store, batch.names, held_events.get_event_and_subject_ids(batch.rows)
@@ -143,7 +153,7 @@ def _list_traced_updates(
     """Yield an event and its subject by read model for each span. Only a collector gets one span per read model."""
     views = [projector.projection for projector in projectors]
     for row in rows:
-        subjects = {v.name: subject for v in views if (subject := v.get_event_subject_id(row)) and v.is_relevant(row)}
+        subjects = {v.name: subject for v in views if (subject := v.find_subject_to_update(row))}
         if is_exporting_spans():
             yield from ((row, {name: subject}) for name, subject in subjects.items())
         elif subjects:
@@ -174,9 +184,7 @@ async def _compute_read_model_changes(
         subjects_by_projection[view.name] = erased_by_projection[view.name] | {
             h.subject for h in held_back if h.subscription == view.name
         }
-        subjects_by_projection[view.name] |= {
-            subject for r in rows if (subject := view.get_event_subject_id(r)) and view.is_relevant(r)
-        }
+        subjects_by_projection[view.name] |= {subject for r in rows if (subject := view.find_subject_to_update(r))}
         if view.find_dependents:
             subjects_by_projection[view.name] |= await view.find_dependents(projector.store, rows)
     return await _compute_rows_per_projection(

@@ -11,10 +11,13 @@ SELECT_REACHED_VERSIONS_SQL = """select stream, version, reader
   where version = (
     select count(*) from events e left join cursors c on c.name = reader
     where e.stream = awaited.stream and e.version <= awaited.version
-    and (reader is null or (e.tx, e.position) <= (c.tx, c.position))
+    and (reader is null or e.tx < c.tx or e.tx = c.tx and not exists(
+      select from events rest where rest.tx = c.tx and rest.position > c.position and rest.subject is not null
+    ))
   ) and not exists(
     select from held where held.reader = awaited.reader and subject = substr(stream, strpos(stream, ':') + 1)
   )"""
+"""A read model must have the event's whole commit, because it takes a large one, such as a pay list, in parts."""
 
 
 class AwaitedVersion(NamedTuple):

@@ -162,6 +162,10 @@ class NewEventRow(NamedTuple):
     at: datetime
     origin: str | None = None
 
+    @property
+    def source_service(self) -> str:
+        return self.stream.partition(":")[0]
+
 
 class _PollRequest(NamedTuple):
     after: EventStorePosition

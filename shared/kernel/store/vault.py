@@ -74,6 +74,11 @@ class KeyRing:
 
     def __init__(self, keys: dict[UUID, bytes]) -> None:
         self._keys = keys
+        self._last_cipher: tuple[bytes, AESGCM] | None = None
+
+    def __reduce__(self) -> tuple[type["KeyRing"], tuple[dict[UUID, bytes]]]:
+        """A cipher cannot be pickled or copied."""
+        return KeyRing, (self._keys,)
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, KeyRing) and self._keys == other._keys
@@ -89,7 +94,12 @@ class KeyRing:
 
     def open(self, person: UUID, sealed: str) -> str | None:
         """Decrypt a text with the person's key. Return None if the key is missing or does not match."""
-        return self.decrypt_texts(person, (sealed,))[0]
+        if (key := self._keys.get(person)) is None:
+            return None
+        last = self._last_cipher  # A case has many values with one key, and a new cipher costs more than one value.
+        if last is None or last[0] is not key:
+            last = self._last_cipher = key, AESGCM(key)
+        return _decrypt_text(last[1], person.bytes, sealed)
 
     def decrypt_texts(self, person: UUID, values: Sequence[str | None]) -> list[str | None]:
         """Decrypt several texts with one person's key. A result is None if its input is None or cannot be decrypted."""

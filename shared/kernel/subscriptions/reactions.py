@@ -23,13 +23,16 @@ from shared.kernel.store.event_store import (
     append_event_batches,
 )
 from shared.kernel.subscriptions import held_events
+from shared.kernel.subscriptions.batch_parts import split_batch
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest, HeldBackEvent
 from shared.kernel.subscriptions.subscription import (
     TRANSIENT_ERRORS,
     CheckpointMovedByAnotherWorker,
     EventDependencyMissing,
     HandlerResultWriter,
-    run_subscription,
+    SubscriptionBatch,
+    commit_handler_results_and_checkpoint,
+    run_subscriptions,
 )
 from shared.kernel.tracing import trace_event_handler
 
@@ -64,7 +67,8 @@ class EventHandlerRunner:
     """Runs all of one service's event handlers (reactions) under one checkpoint.
 
     `reactions` maps event names to handlers. `choose_time` returns the legal time of a reaction, given that of its
-    batch and the event's data. They differ only in a demo.
+    batch and the event's data. They differ only in a demo. `ignores` selects the events after which their reaction
+    cannot have anything to do.
     """
 
     name: str
@@ -72,9 +76,17 @@ class EventHandlerRunner:
     begin_work: UnitOfWorkFactory
     reactions: Mapping[str, Reaction]
     choose_time: Callable[[datetime, str], datetime] = lambda now, _: now
+    ignores: Callable[[EventRow], bool] | None = None
 
     async def run(self) -> None:
-        await run_subscription(self.store, self.name, self.handle_events, event_filter=INTEGRATION_EVENTS_FILTER)
+        await run_subscriptions(self.store, [self.name], self._process_batch, event_filter=INTEGRATION_EVENTS_FILTER)
+
+    async def _process_batch(self, batch: SubscriptionBatch) -> None:
+        for part in split_batch(batch, lambda row: row.subject if self.reacts_to(row) else None):
+            await commit_handler_results_and_checkpoint(self.store, part, await self.handle_events(part.rows))
+
+    def reacts_to(self, row: EventRow) -> bool:
+        return row.type in self.reactions and not (self.ignores and self.ignores(row))
 
     async def handle_events(self, rows: Sequence[EventRow]) -> HandlerResultWriter | None:
         """Run the event handlers (reactions) for these events, and for the deferred events that were waiting for
@@ -86,7 +98,7 @@ class EventHandlerRunner:
         return await self.react_to_events(rows, held_back) if self.has_events_to_handle(rows, held_back) else None
 
     def has_events_to_handle(self, rows: Iterable[EventRow], held_back: Iterable[HeldBackEvent]) -> bool:
-        return any(r.type in self.reactions for r in rows) or any(h.subscription == self.name for h in held_back)
+        return any(map(self.reacts_to, rows)) or any(h.subscription == self.name for h in held_back)
 
     async def react_to_events(
         self, rows: Iterable[EventRow], held_back: Iterable[HeldBackEvent]
@@ -96,7 +108,7 @@ class EventHandlerRunner:
         Return a function that writes the results, or None if there is nothing to write.
         """
         new_rows, own_held = (
-            [r for r in rows if r.type in self.reactions],
+            [r for r in rows if self.reacts_to(r)],
             [h for h in held_back if h.subscription == self.name],
         )
         outcome = await self._handle_event_batch(new_rows, own_held, frozenset(h.subject for h in own_held if h.error))

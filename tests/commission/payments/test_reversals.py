@@ -160,7 +160,7 @@ class TestReturnNamesItsPayment:
             return IssuedPayList(provider, number, tuple(line.model_copy(update={"payment": None}) for line in lines))
 
         issue_without_ordinals.create_id = IssuedPayList.create_id  # type: ignore[attr-defined]
-        monkeypatch.setattr("services.commission.payments.payment.handlers.IssuedPayList", issue_without_ordinals)
+        monkeypatch.setattr("services.commission.payments.payment.pay_list_draft.IssuedPayList", issue_without_ordinals)
         await record_return(district, paid)
         await pay_again(district, paid)
         assert await treasury.report(name_pay_list(district, 2), (1, "returned")) == []

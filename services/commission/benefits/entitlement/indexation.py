@@ -7,7 +7,6 @@ from datetime import date
 from decimal import Decimal
 from functools import partial
 from hashlib import sha256
-from uuid import UUID
 
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.chain_balance import list_months_of_added_excess
@@ -18,7 +17,9 @@ from services.commission.benefits.entitlement.earlier_grants import (
     find_kept_months_with_moved_members,
 )
 from services.commission.benefits.entitlement.indexation_queue import list_provisional_months, load_indexation_queue
-from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.benefits.entitlement.payment_handlers import (
+    iter_entitlements_with_cases,
+)
 from services.commission.benefits.entitlement.schedule import (
     CALCULATION_OBSTACLES,
     calculate_payments,
@@ -39,13 +40,14 @@ from shared.case.money.recalculations import find_household_of_month, list_calcu
 from shared.contracts.calculation import CalculatedPayment, Calculation
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.aggregate import Aggregate
+from shared.kernel.commands.chunks import MAX_CASES_IN_MEMORY
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow
 from shared.procedure.calculation import calculate_grant
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, load_reference_amounts
 
-MAX_BENEFITS_INDEXED_PER_COMMIT = 20
+MAX_BENEFITS_INDEXED_PER_COMMIT = MAX_CASES_IN_MEMORY
 
 
 async def when_figure_is_entered_then_index_benefits(work: UnitOfWork, row: EventRow) -> None:
@@ -103,25 +105,24 @@ async def _index_next_benefits(work: UnitOfWork, act: str) -> None:
     if len(rows) > queue.entries:
         queue.count_figures(len(rows))
     entered, changed = collect_reference_amounts(rows), 0
-    for application in queue.list_outdated_applications():
-        has_changed, is_waiting = await _index_benefit(work, application, entered)
+    async for case, entitlement in iter_entitlements_with_cases(work, queue.list_outdated_applications()):
+        has_changed, is_waiting = await _index_benefit(work, case, entitlement, entered)
         if is_waiting:
-            queue.add_benefit(application, queue.entries)
+            queue.add_benefit(case.application, queue.entries)
         else:
-            queue.remove_benefit(application)
+            queue.remove_benefit(case.application)
         if (changed := changed + has_changed) == MAX_BENEFITS_INDEXED_PER_COMMIT:
             break
     work.save_aggregate(queue)
 
 
 async def _index_benefit(
-    work: UnitOfWork, application: UUID, entered: OperatorEnteredReferenceAmounts
+    work: UnitOfWork, case: Case, entitlement: Entitlement, entered: OperatorEnteredReferenceAmounts
 ) -> tuple[bool, bool]:
     """Return whether the benefit has changed, and whether it still waits for a figure.
 
     A month that cannot be recalculated stays provisional, so that one benefit does not hold up the others.
     """
-    case, entitlement = await load_entitlement_with_case(work, application)
     if entitlement.annulled or entitlement.gives.schedule is None:
         return False, False
     if entitlement.replaced_by:  # The successor's decision can still be taken back.

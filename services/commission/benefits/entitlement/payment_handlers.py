@@ -1,6 +1,6 @@
 """Command handlers for one entitlement: payments, the bank account and repayments."""
 
-from collections.abc import AsyncIterator, Iterable
+from collections.abc import AsyncIterator, Iterable, Sequence
 from contextlib import asynccontextmanager
 from datetime import date
 from decimal import Decimal
@@ -40,6 +40,7 @@ from shared.case.successors import find_grant_replaced_event
 from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
+from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 from shared.tables.iban import parse_iban
@@ -60,7 +61,7 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, comm
         raise NoPaymentDue
     if not (case.progress.ended or entitlement.share):
         raise ApplicantNotNotifiedYet
-    await withhold_for_debts(work, payout, acting.account)
+    await withhold_for_debts(work, case, entitlement, payout.withholdings, acting.account)
     if payout.sums:
         to = None if payout.is_in_kind else get_payee(case, entitlement).details or PaymentDetails()
         reference = wrap_reference(case, entitlement, command.reference)
@@ -168,6 +169,16 @@ async def load_entitlement_with_case(work: UnitOfWork, key: UUID) -> tuple[Case,
     case = await load_case(work, entitlement.application)
     blank_entitlement_if_payee_erased(case, entitlement)
     return case, entitlement
+
+
+async def iter_entitlements_with_cases(
+    work: UnitOfWork, keys: Sequence[UUID]
+) -> AsyncIterator[tuple[Case, Entitlement]]:
+    """Load any number of entitlements. Keep none of them, because they are released in chunks."""
+    async for chunk in iter_releasing_chunks(work, keys):
+        await work.prefetch_events(map(str, chunk), map(Entitlement.create_id, chunk))
+        for key in chunk:
+            yield await load_entitlement_with_case(work, key)
 
 
 @asynccontextmanager

@@ -30,28 +30,24 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 class Debt(NamedTuple):
     case: Case
-    debtor: Entitlement
     amount: Decimal
 
 
 class Withholding(NamedTuple):
-    """The sums that settle the debt in this case."""
+    """The sums that settle the debt in the case with this id and number."""
 
-    case: Case
-    debtor: Entitlement
+    application: UUID
+    number: str
     sums: dict[date, Decimal]
 
 
 @dataclass(frozen=True, slots=True)
-class Payout:
-    """A payment of what is due by `until`. It sends `sums`, which include the `refund`.
+class PayoutSums:
+    """A payment sends `sums`, which include the `refund`.
 
     What is `postponed` stays due. It would be withheld, were it not for a raise that waits for a second official.
     """
 
-    case: Case
-    entitlement: Entitlement
-    until: date
     sums: MonthlySums
     refund: MonthlySums
     withholdings: Sequence[Withholding]
@@ -62,10 +58,6 @@ class Payout:
         return not (self.sums or self.withholdings)
 
     @property
-    def is_in_kind(self) -> bool:
-        return is_granted_in_kind(self.case) and not self.refund
-
-    @property
     def sent(self) -> Decimal:
         return total(self.sums)
 
@@ -74,8 +66,25 @@ class Payout:
         return sum((total(withholding.sums) for withholding in self.withholdings), ZERO)
 
 
+@dataclass(frozen=True, slots=True)
+class Payout(PayoutSums):
+    """A payment of what is due by `until`."""
+
+    case: Case
+    entitlement: Entitlement
+    until: date
+
+    @property
+    def is_in_kind(self) -> bool:
+        return is_granted_in_kind(self.case) and not self.refund
+
+    def copy_sums(self) -> PayoutSums:
+        """Return what a pay list keeps of the payment after releasing its case."""
+        return PayoutSums(self.sums, self.refund, self.withholdings, self.postponed)
+
+
 async def plan_payout(
-    work: UnitOfWork, case: Case, entitlement: Entitlement, until: date, others: Sequence[Payout] = ()
+    work: UnitOfWork, case: Case, entitlement: Entitlement, until: date, others: Sequence[PayoutSums] = ()
 ) -> Payout:
     """`others` are the earlier lines of the same pay list, which may already settle a debt."""
     waiting = await find_unconfirmed_raise(work, case, entitlement)
@@ -83,16 +92,16 @@ async def plan_payout(
     if refund and is_granted_in_kind(case):  # Money and goods are recorded apart.
         gaps = {}
     if not (gaps and withholds_debts(case, entitlement.gives)):
-        return Payout(case, entitlement, until, add(gaps, refund), refund, (), ())
+        return Payout(add(gaps, refund), refund, (), (), case, entitlement, until)
     owed, lowered = await _load_undisputed_debts(work, case)
     withholdings = _take_for_debts(gaps, owed, [one for other in others for one in other.withholdings])
     gaps = deduct(gaps, add(*(one.sums for one in withholdings)))
     postponed = _take_for_debts(gaps, lowered, [one for other in others for one in other.postponed])
     gaps = deduct(gaps, add(*(one.sums for one in postponed)))
-    return Payout(case, entitlement, until, add(gaps, refund), refund, withholdings, postponed)
+    return Payout(add(gaps, refund), refund, withholdings, postponed, case, entitlement, until)
 
 
-def describe_payouts(payouts: Sequence[Payout]) -> dict[str, str]:
+def describe_payouts(payouts: Sequence[PayoutSums]) -> dict[str, str]:
     """Return the sums that a form shows before these payments are recorded."""
     values = {"total": f"{sum(payout.sent for payout in payouts):.2f}"}
     if withheld := sum(payout.withheld for payout in payouts):
@@ -103,16 +112,19 @@ def describe_payouts(payouts: Sequence[Payout]) -> dict[str, str]:
 async def require_more_than_raise_due(work: UnitOfWork, payout: Payout) -> None:
     """Raises RaiseNotConfirmed."""
     if payout.is_empty and payout.entitlement.get_months_due_for_payment(payout.until):
-        for case in (payout.case, *(one.case for one in payout.postponed)):
-            await require_grant_confirmed(work, case)
+        for application in (payout.case.application, *(one.application for one in payout.postponed)):
+            await require_grant_confirmed(work, await load_case(work, application))
 
 
-async def withhold_for_debts(work: UnitOfWork, payout: Payout, by: UUID) -> None:
-    for case, debtor, sums in payout.withholdings:
+async def withhold_for_debts(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, withholdings: Iterable[Withholding], by: UUID
+) -> None:
+    for application, number, sums in withholdings:
+        debtor = await work.load_aggregate(Entitlement, Entitlement.create_id(application))
         async with save_entitlement_and_budget_on_exit(work, debtor):
-            debtor.recover_debt(total(sums), payout.case.registered.number, by, work.now)
-        async with save_entitlement_and_budget_on_exit(work, payout.entitlement):
-            payout.entitlement.withhold_payment(sums, case.registered.number, by, work.now)
+            debtor.recover_debt(total(sums), case.registered.number, by, work.now)
+        async with save_entitlement_and_budget_on_exit(work, entitlement):
+            entitlement.withhold_payment(sums, number, by, work.now)
 
 
 async def _load_undisputed_debts(work: UnitOfWork, case: Case) -> tuple[list[Debt], list[Debt]]:
@@ -124,12 +136,12 @@ async def _load_undisputed_debts(work: UnitOfWork, case: Case) -> tuple[list[Deb
     lowered = {}
     for indebted, debtor in await _load_cases_that_may_owe(work, case):
         if debtor.overpaid_amount:
-            owed.append(Debt(indebted, debtor, debtor.overpaid_amount))
+            owed.append(Debt(indebted, debtor.overpaid_amount))
         if debtor.changes_by_officials and await is_raise_waiting(work, indebted):
             newest = (await load_chain(work, indebted, debtor)).grants[-1]
             # A quashed reduction's debt is disputed until the undoing, so it would not have been withheld.
             amount = await sum_debt_behind_raise(work, *newest, counts_undoings=False)
-            lowered[newest[0].application] = Debt(*newest, amount)
+            lowered[newest[0].application] = Debt(newest[0], amount)
     return owed, list(lowered.values())
 
 
@@ -152,8 +164,10 @@ async def _load_cases_that_may_owe(work: UnitOfWork, case: Case) -> list[tuple[C
 
 def _take_for_debts(gaps: MonthlySums, debts: Iterable[Debt], planned: Sequence[Withholding]) -> list[Withholding]:
     taken = []
-    for indebted, debtor, amount in debts:
-        if sums := take(gaps, amount - sum(total(one.sums) for one in planned if one.debtor is debtor)):
-            taken.append(Withholding(indebted, debtor, sums))
+    for indebted, amount in debts:
+        if sums := take(
+            gaps, amount - sum(total(one.sums) for one in planned if one.application == indebted.application)
+        ):
+            taken.append(Withholding(indebted.application, indebted.registered.number, sums))
             gaps = deduct(gaps, sums)
     return taken

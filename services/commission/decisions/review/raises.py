@@ -4,7 +4,9 @@ A correction moves no money by itself, because the new value can be mistyped as 
 """
 
 from services.commission.benefits.entitlement import indexation
-from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.benefits.entitlement.payment_handlers import (
+    iter_entitlements_with_cases,
+)
 from services.commission.benefits.entitlement.updates import reapply_reasons_to_stop_benefit
 from services.commission.decisions.review.commands import ApplyCorrectedFigures
 from services.commission.decisions.review.domain import CorrectionQueue
@@ -39,14 +41,15 @@ async def raise_next_benefits(work: UnitOfWork, provider: str) -> str:
     if not queue.waiting or indexation.has_batch_in_commit(work, queue):
         return provider
     taken = raised = 0
-    while taken < len(queue.waiting) and raised < indexation.MAX_BENEFITS_INDEXED_PER_COMMIT:
-        case, entitlement = await load_entitlement_with_case(work, queue.waiting[taken])
+    async for case, entitlement in iter_entitlements_with_cases(work, queue.waiting):
         changes = (await load_review(work, case)).indexations
         for change in changes:
             work.record_integration_event(case.subject, await indexation.apply_recalculation(work, entitlement, change))
             await reapply_reasons_to_stop_benefit(work, case, entitlement)
         taken += 1
         raised += bool(changes)
+        if raised == indexation.MAX_BENEFITS_INDEXED_PER_COMMIT:
+            break
     queue.take_benefits(taken)
     work.save_aggregate(queue)
     return provider

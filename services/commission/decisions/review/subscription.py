@@ -1,7 +1,7 @@
 """Keeps the list of reviews up to date. A row depends on several streams, so it cannot be an ordinary projection."""
 
 import asyncio
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 
 from services.commission.benefits.entitlement.indexation import compute_digest_of_figure_files
@@ -9,6 +9,7 @@ from services.commission.benefits.entitlement.projections import REVIEW_TABLES
 from services.commission.decisions.review import projections
 from services.commission.decisions.review.projections import ReviewRow, project_review
 from shared.kernel.checks.finding import ConsistencyProblem
+from shared.kernel.commands.chunks import split_into_chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.sequential import PAUSE_BETWEEN_BATCHES_SECONDS, CheckpointWatcher, find_newest_position
@@ -26,9 +27,10 @@ from shared.kernel.subscriptions.subscription import (
 )
 from shared.refusal import DatabaseUnavailable
 
-MAX_BENEFITS_PER_COMMIT = 20
 LOCK_CHECKPOINT_SQL = f"{REVIEW_TABLES.select_checkpoint_sql} and tx = $1 and position = $2 for update of cursors"
 RELEASE_HOLDS_SQL = "delete from held where reader = $1 and subject = any($2::text[])"
+IS_ANY_STORED_SQL = """select exists(select from views.benefit_reviews where subject = any($2::text[]))
+  or exists(select from held where reader = $1 and subject = any($2::text[]))"""
 
 
 class ReviewList:
@@ -106,10 +108,10 @@ class ReviewList:
 
     async def _replace_rows(self, subjects: Iterable[str], checkpoint: EventStorePosition) -> None:
         """Raises CheckpointMovedByAnotherWorker."""
-        ordered = sorted(subjects)
-        for start in range(0, len(ordered), MAX_BENEFITS_PER_COMMIT):
-            page = ordered[start : start + MAX_BENEFITS_PER_COMMIT]
+        for page in split_into_chunks(sorted(subjects)):
             rows, holds = await self._project(page)
+            if not (rows or holds or await self.store.pool.fetchval(IS_ANY_STORED_SQL, self.name, page)):
+                continue
             async with self.store.pool.acquire() as connection, connection.transaction():
                 if not await connection.fetchrow(LOCK_CHECKPOINT_SQL, *checkpoint):
                     raise CheckpointMovedByAnotherWorker
@@ -118,7 +120,7 @@ class ReviewList:
                 await connection.execute(RELEASE_HOLDS_SQL, self.name, page)
                 await held_events.save_held_back_events(connection, self.name, holds)
 
-    async def _project(self, subjects: list[str]) -> tuple[list[ReviewRow], list[EventHoldBackRequest]]:
+    async def _project(self, subjects: Sequence[str]) -> tuple[list[ReviewRow], list[EventHoldBackRequest]]:
         """A benefit that fails is held back, so that it does not stop the others."""
         work = UnitOfWork(self.store, self.node.service, self.node.vault, await self.node.read_clock())
         await work.prefetch_events(subjects)

@@ -58,7 +58,7 @@ def build_balance_table(
     reasons += explain_sums("waiting", cap(waiting, columns["due"]))
     reasons += explain_sums("postponed", add(*(one.sums for one in payout.postponed)))
     for planned in payout.withholdings:
-        reasons += explain_sums("to-be-withheld", planned.sums, number=planned.case.registered.number)
+        reasons += explain_sums("to-be-withheld", planned.sums, number=planned.number)
     return BenefitBalance(
         number=number,
         title=getattr(get_benefit_definition(case.procedure, newest.gives).title, language),

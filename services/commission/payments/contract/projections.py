@@ -4,6 +4,7 @@ from uuid import UUID
 
 from shared.case.money.payment_orders import find_contract_task, is_contract_money_on_its_way
 from shared.case.projections import ProjectionContext, load_projection_context
+from shared.case.routine_events import is_pay_list_confirmation
 from shared.contracts.case import ApplicationWithdrawn
 from shared.contracts.commission import ContractSigned
 from shared.contracts.payment_orders import ContractBalanceChanged, ContractPaymentReturned, PaymentConfirmed
@@ -44,6 +45,7 @@ CONTRACT_TASKS_PROJECTION = Projection(
     load_projection_context,
     project_contract_task,
     person_column="person",
+    ignores=is_pay_list_confirmation,
 )
 
 

@@ -20,6 +20,7 @@ from shared.case.money.payment_orders import (
 )
 from shared.case.obligations.reviews import ObligationReview, list_open_reviews
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
+from shared.case.routine_events import is_reminder_or_benefit_payment
 from shared.case.successors import find_decision_cancelled_event, get_contract_sum
 from shared.contracts.payment_orders import ContractBalanceChanged, PaymentConfirmed
 from shared.kernel.projections.projection import Projection, ReadModelRows
@@ -127,4 +128,5 @@ CALL_APPLICATIONS_PROJECTION = Projection(
     build_call_application_rows,
     person_column="person",
     inputs_version=get_all_calendar_data_versions,
+    ignores=is_reminder_or_benefit_payment,
 )

@@ -42,20 +42,27 @@ def post_entitlement(ledger: Ledger, earlier: Entitlement | None = None, year: i
     if replay.entitlement.share:
         ledger.position = replay.calculate_position()
     unposted = _find_steps_without_balance(steps)
-    for step, following in pairwise([granted, *merge_steps(steps[1:], reports, earlier_steps), None]):
-        assert step
+    remaining = deque([granted, *merge_steps(steps[1:], reports, earlier_steps)])
+    while remaining:
+        step = remaining.popleft()
         if earlier and step.row.stream == earlier.id:
             step.event.mutate(earlier)
-            if not (following and select_rows_of_command([following.row], step.row)):
+            if not (remaining and select_rows_of_command([remaining[0].row], step.row)):
                 replay.post_change_of_earlier(step)
             continue
-        if isinstance(step.event, Entitlement.BenefitGrantedAgain):
-            replay.year = _find_year(ledger, step)
         if step is not granted:
             replay.apply(step)
         if step.row.id not in unposted:
             replay.post(step)
+        if step is granted and _may_keep_stored_entries(ledger):
+            replay.skip_posted_steps(remaining)
     return replay.entitlement
+
+
+def _may_keep_stored_entries(ledger: Ledger) -> bool:
+    """A chain of several cases is always posted whole. So is a grant of nothing, whose year shows only in later entries."""
+    is_alone = ledger.sources.applications[ledger.subject] == [ledger.subject]
+    return is_alone and any(entry.kind == "committed" for entry in ledger.entries)
 
 
 def _rewind_to_pin(ledger: Ledger, earlier: Entitlement | None, granted: Step) -> tuple[Entitlement | None, list[Step]]:
@@ -90,7 +97,17 @@ class _Replay:
     steps: list[Step]
     confirmed: set[int] = field(default_factory=set)
 
+    def skip_posted_steps(self, steps: deque[Step]) -> None:
+        """Apply and remove the leading steps that the journal has. Balancing each would make every month dearer."""
+        while steps and steps[0].row.global_position <= self.ledger.sources.posted_until:
+            self.ledger.kept.append(steps[0].row.id)
+            self.apply(steps.popleft())
+        if self.ledger.kept:
+            self.ledger.position = self.calculate_position()
+
     def apply(self, step: Step) -> None:
+        if isinstance(step.event, Entitlement.BenefitGrantedAgain):
+            self.year = _find_year(self.ledger, step)
         if isinstance(report := step.event, PaymentOutcomes.OutcomeReported):
             (self.confirmed.add if report.outcome == "paid" else self.confirmed.discard)(self._locate(report.order))
         else:

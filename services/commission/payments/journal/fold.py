@@ -35,7 +35,7 @@ ENTRY_ADAPTER = TypeAdapter(Entry)
 class Folded(NamedTuple):
     """The new rows of `subjects`: entries, findings (with the key `finding`) and carried sums (with `payment_year`).
 
-    Held subjects keep their old rows.
+    Held subjects keep their old rows. So do the events that a row lists under `kept`.
     """
 
     subjects: list[str]
@@ -132,6 +132,7 @@ def _post_chain(sources: Sources, subject: str) -> tuple[list[Entry], list[dict[
     cases, entries, links, contracts, earlier = sources.list_cases(subject), [], [], [], None
     if erased := next((case for case in cases if case.is_erased and case.data_owner.is_private), None):
         raise EventDependencyMissing(str(erased.person))
+    kept = []
     for case in cases:
         ledger = Ledger(sources, subject, case, case.application, case.person)
         entitlement = post_entitlement(ledger, earlier)
@@ -141,12 +142,15 @@ def _post_chain(sources: Sources, subject: str) -> tuple[list[Entry], list[dict[
             contracts.append(balance)
         links.append(ChainLink(case, entitlement))
         entries += ledger.entries
+        kept += ledger.kept
     kinds = iter_findings(BenefitChain(cases[-1], links), contracts)
     notes = [{"finding": kind, **_describe_case(cases[-1])} for kind in kinds]
     if any(is_granted_above_proposal(sources, case) for case in cases):
         notes.append({"finding": "granted-above-proposal", **_describe_case(cases[-1])})
     if earlier and (years := [entry.year for entry in entries if entry.kind == "committed"]):
         notes += [{**one._asdict(), **_describe_case(cases[-1])} for one in iter_carried_sums(earlier, years[0])]
+    if kept:
+        notes.append({"kept": kept})
     return entries, notes
 
 

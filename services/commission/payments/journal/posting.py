@@ -78,7 +78,7 @@ def merge_steps(*streams: Iterable[Step]) -> Iterator[Step]:
 
 @dataclass
 class Ledger:
-    """Collects the entries of one payee in one case, or of a whole list."""
+    """Collects the entries of one payee in one case, or of a whole list. The `kept` events are not posted again."""
 
     sources: Sources
     subject: str
@@ -87,6 +87,7 @@ class Ledger:
     payee: UUID | None = None
     position: Position = field(default_factory=dict)
     entries: list[Entry] = field(default_factory=list)
+    kept: list[UUID] = field(default_factory=list)
 
     def post(self, step: Step, position: Position, *, is_return: bool = False, **details: Any) -> None:
         """Add an entry for each sum that differs from the last position. `details` go to `build_entry`."""

@@ -51,7 +51,9 @@ TOTAL_KEY_COLUMNS = "year, is_budgeted, month, procedure, edition, benefit, kind
 TOTAL_KEY_OF_ENTRY_SQL = TOTAL_KEY_COLUMNS.replace("month", "day - extract(day from day)::int + 1 as month")
 ENTRY_COLUMNS = ", ".join(Entry._fields)
 REPLACE_ROWS_SQL = f"""with removed as (
-  delete from views.journal where subject = any((select $1::text[])::text[]) returning *
+  delete from views.journal where subject = any((select $1::text[])::text[]) and source not in (
+    select unnest(kept) from json_to_recordset($2::json) notes(kept uuid[])
+  ) returning *
 ), added as (
   insert into views.journal
   select * from json_populate_recordset(null::views.journal, $2::json) where kind is not null returning *
@@ -123,7 +125,7 @@ class EntryFilter(NamedTuple):
 
 
 async def replace_rows(connection: DbConnection, subjects: list[str], json_rows: str) -> None:
-    """Replace these subjects' entries and findings, and adjust the totals by the difference."""
+    """Replace these subjects' findings and their entries that are not kept, and adjust the totals by the difference."""
     await connection.execute(REPLACE_ROWS_SQL, subjects, json_rows)
 
 

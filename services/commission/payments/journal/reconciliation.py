@@ -36,6 +36,7 @@ from shared.contracts.payment_orders import build_contract_order_path
 from shared.contracts.people import ListRecalculated, PeopleGranted, PeopleProposed, part_of
 from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.kernel.checks.finding import ConsistencyProblem
+from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import READ_STREAM_SQL, EventRow
@@ -219,16 +220,17 @@ async def compare_lists_with_register(node: ServiceNode, streams: list[str]) -> 
 
 async def compare_with_pay_lists(node: ServiceNode, streams: list[str]) -> list[ConsistencyProblem]:
     provider, _, number = streams[0].removeprefix("pay-list:").rpartition(":")
-    order = await load_payment_order_for_pay_list(provider, int(number), await _begin_reading(node), None)
-    lines = [line for line in await order.source.load_lines(order.line_numbers) if line.payee.number]
-    benefits = await order.source.load_benefits(lines)
-    return await _compare_with_sent_entries(
-        node,
-        [
+    work = await _begin_reading(node)
+    order = await load_payment_order_for_pay_list(provider, int(number), work, None)
+    payments = []
+    async for numbers in iter_releasing_chunks(work, order.line_numbers):
+        lines = [line for line in await order.source.load_lines(numbers) if line.payee.number]
+        benefits = await order.source.load_benefits(lines)
+        payments += [
             OrderedPayment(order.path, str(one.key), one.key, benefits[one.line].ordinal, Decimal(one.sum))
             for one in lines
-        ],
-    )
+        ]
+    return await _compare_with_sent_entries(node, payments)
 
 
 async def compare_with_paid_lists(node: ServiceNode, streams: list[str]) -> list[ConsistencyProblem]:

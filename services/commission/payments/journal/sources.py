@@ -25,7 +25,7 @@ from shared.kernel.commands.aggregate import Aggregate, EventRegistry, build_eve
 from shared.kernel.commands.cache import get_cached_or_parse_event
 from shared.kernel.node import ServiceNode
 from shared.kernel.postgres.pool import DbPoolOrConnection
-from shared.kernel.store.event_store import READ_STREAMS_SQL, EventRow
+from shared.kernel.store.event_store import READ_STREAMS_SQL, START_POSITION, EventRow, EventStorePosition
 from shared.kernel.store.read_sql import READ_EVENTS_BY_SUBJECT_SQL, SELECT_EVENTS_SQL
 from shared.kernel.store.vault import KeyRing
 
@@ -75,6 +75,7 @@ class Sources:
     `rows` holds domain events by stream, and a budget's events about one application under `shares:<application>`.
     A ranked successor's proposed sums are under `proposals:<application>`.
     `pay_list_positions` is keyed by the path of the order, and `zones` by provider.
+    The journal holds the right entries for these subjects' events up to `posted_until`.
     """
 
     registry: EventRegistry
@@ -84,6 +85,7 @@ class Sources:
     applications: Mapping[str, list[str]]
     pay_list_positions: Mapping[str, int]
     zones: Mapping[str, ZoneInfo]
+    posted_until: EventStorePosition = START_POSITION
 
     def list_rows(self, subject: str) -> list[EventRow]:
         """Return the subject's domain events, in the order of the event store."""
@@ -138,7 +140,7 @@ def parse_event(registry: EventRegistry, keys: KeyRing, cls: type[Aggregate], ro
 
 
 async def find_touched_subjects(database: DbPoolOrConnection, rows: Iterable[EventRow]) -> set[str]:
-    names = {name for row in rows if (name := _get_touched_name(row))}
+    names = {name for row in rows if (name := get_touched_name(row))}
     return {*(await resolve_subjects(database, names)).values()}
 
 
@@ -149,7 +151,7 @@ async def resolve_subjects(database: DbPoolOrConnection, names: Collection[str])
     return {name: chains.get(name) or name for name in names}
 
 
-def _get_touched_name(row: EventRow) -> str | None:
+def get_touched_name(row: EventRow) -> str | None:
     if row.subject:  # These move no money, but can change what an official has to settle.
         is_successor = row.type == "ApplicationRegistered" and from_json(row.data).get("anew_of")
         return row.subject if is_successor or row.type in ("ApplicationWithdrawn", "PaymentDetailsChanged") else None

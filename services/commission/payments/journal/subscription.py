@@ -5,6 +5,7 @@ Why: docs/decisions/0041-derive-the-journal-from-the-aggregates.md
 
 import asyncio
 from collections.abc import Collection
+from dataclasses import replace
 from functools import partial
 
 from services.commission.payments.journal import projections
@@ -12,7 +13,7 @@ from services.commission.payments.journal.checking import check_page
 from services.commission.payments.journal.erasure import keep_totals
 from services.commission.payments.journal.fold import Folded, fold_subjects
 from services.commission.payments.journal.projections import JOURNAL_NAME, JOURNAL_TABLES
-from services.commission.payments.journal.sources import Sources, find_touched_subjects, load_sources
+from services.commission.payments.journal.sources import Sources, find_touched_subjects, get_touched_name, load_sources
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.commands.cache import BYPASS_CACHE
@@ -22,6 +23,7 @@ from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.projections.sequential import PAUSE_BETWEEN_BATCHES_SECONDS, CheckpointWatcher, find_newest_position
 from shared.kernel.sequential_read_model import trace_recent_events
 from shared.kernel.subscriptions import held_events
+from shared.kernel.subscriptions.batch_parts import split_batch
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
 from shared.kernel.subscriptions.subscription import (
     BATCH_SIZE,
@@ -86,9 +88,10 @@ class Journal:
     async def _process_batch(self, batch: SubscriptionBatch) -> None:
         is_behind = len(batch.rows) == BATCH_SIZE
         BYPASS_CACHE.set(is_behind)
-        subjects = await self._find_changed_subjects(batch)
-        with trace_recent_events(self.name, (row for row in batch.rows if row.subject in subjects)):
-            await self._post(batch, subjects)
+        for part in split_batch(batch, get_touched_name):
+            subjects = await self._find_changed_subjects(part)
+            with trace_recent_events(self.name, (row for row in batch.rows if row.subject in subjects)):
+                await self._post(part, subjects)
         self.checkpoint.announce_commit()
         if not is_behind:
             await asyncio.sleep(PAUSE_BETWEEN_BATCHES_SECONDS)
@@ -108,10 +111,21 @@ class Journal:
         write = None
         if subjects:
             sources = await load_sources(self.node, self.store.pool, subjects)
+            if await self._are_stored_entries_right(batch, subjects):
+                sources = replace(sources, posted_until=batch.after)
             folded = await fold_subjects(sources, subjects)
             holds = [await self._keep_totals_if_erased(sources, hold) for hold in folded.holds]
             write = partial(_write, batch, folded._replace(holds=holds))
         await commit_handler_results_and_checkpoint(self.store, batch, write, writes_events=False)
+
+    async def _are_stored_entries_right(self, batch: SubscriptionBatch, subjects: Collection[str]) -> bool:
+        """An erasure changes old entries, and a held subject lacks some."""
+        if any(row.type == ApplicantErased.name() for row in batch.rows):
+            return False
+        return not (
+            batch.has_held_events
+            and await held_events.find_held_back_events_to_recheck(self.store, [self.name], subjects)
+        )
 
     async def _keep_totals_if_erased(self, sources: Sources, hold: EventHoldBackRequest) -> EventHoldBackRequest:
         """The hold stays until the journal reads the new events. A missing key alone proves no erasure."""

@@ -3,7 +3,7 @@ reports.
 """
 
 from bisect import bisect_right
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from functools import partial
 from typing import Annotated
 from uuid import UUID
@@ -17,10 +17,8 @@ from services.commission.payments.order import handlers, schemas
 from services.commission.payments.order.contracts import ContractOrderLineSource, load_payment_order_for_contract
 from services.commission.payments.order.lines import (
     PaymentOrder,
-    PaymentOrderLine,
     PaymentOrderLoader,
-    find_lines_not_to_pay,
-    load_reported_payment_outcomes,
+    iter_lines_with_outcomes,
 )
 from services.commission.payments.order.pay_lists import load_payment_order_for_pay_list
 from services.commission.payments.order.recipient_lists import load_payment_order_for_recipient_list
@@ -122,24 +120,18 @@ async def _build_payment_order_page(
         )
         if (await get_service_node(request).execute_command(take, SYSTEM_ACTOR)).result != "treasury":
             return Page(items=[], next=None)
-    lines, next_cursor = await _load_page_of_payment_order_lines(order, cursor, limit)
-    outcomes, not_to_pay = (
-        await load_reported_payment_outcomes(work, lines),
-        await find_lines_not_to_pay(work, order, lines),
-    )
-    payees = [
-        DisclosedPerson(application=line.case.application, person=line.payee.person)
-        for line in lines
-        if not line.payee.is_personal_data_erased
-    ]
+    numbers, next_cursor = _select_page_of_lines(order, cursor, limit)
+    items = []
+    payees = []
+    async for line, outcomes, not_to_pay in iter_lines_with_outcomes(work, order, numbers):
+        items.append(schemas.build_payment_order_line_response(order.path, line, outcomes, not_to_pay))
+        if not line.payee.is_personal_data_erased:
+            payees.append(DisclosedPerson(application=line.case.application, person=line.payee.person))
     if payees:
         record = partial(
             handlers.record_payment_order_read, caller=caller, route=request.scope["route"].path, people=payees
         )
         await get_service_node(request).execute_command(record, SYSTEM_ACTOR)
-    items = [
-        schemas.build_payment_order_line_response(order.path, line, outcomes[line.line], not_to_pay) for line in lines
-    ]
     return Page(items=items, next=next_cursor)
 
 
@@ -149,38 +141,36 @@ async def _build_page_of_payment_outcomes(
     work = await begin_unit_of_work_for_reading(request, caller)
     order = await load_order(work, None)
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(order.provider))
-    lines, next_cursor = await _load_page_of_payment_order_lines(order, cursor, limit)
-    outcomes, not_to_pay = (
-        await load_reported_payment_outcomes(work, lines),
-        await find_lines_not_to_pay(work, order, lines),
-    )
+    numbers, next_cursor = _select_page_of_lines(order, cursor, limit)
+    items = []
+    applications = set()
+    issued_at = order.issued_at
+    async for line, outcomes, not_to_pay in iter_lines_with_outcomes(work, order, numbers):
+        items.append(schemas.build_payment_line_with_outcomes_response(order.path, line, outcomes, not_to_pay))
+        applications.add(line.case.application)
+        issued_at = issued_at.astimezone(line.case.calendar.zone)
     counts = {
         row["outcome"]: row["count"]
         for row in await work.store.pool.fetch(COUNT_ORDER_LINES_BY_OUTCOME_SQL, order.path)
     }
-    await log_data_access(request, caller, {line.case.application for line in lines})
+    await log_data_access(request, caller, applications)
     return schemas.OrderOutcomesResponse(
-        items=[
-            schemas.build_payment_line_with_outcomes_response(order.path, line, outcomes[line.line], not_to_pay)
-            for line in lines
-        ],
+        items=items,
         next=next_cursor,
         provider=order.provider,
-        issued_at=order.issued_at.astimezone(lines[0].case.calendar.zone) if lines else order.issued_at,
+        issued_at=issued_at,
         lines=len(order.line_numbers),
         paid=counts.get("paid", 0),
         returned=counts.get("returned", 0),
     )
 
 
-async def _load_page_of_payment_order_lines(
-    order: PaymentOrder, cursor: str | None, limit: int
-) -> tuple[list[PaymentOrderLine], str | None]:
-    """Return one page of a payment order's lines, and the next page's cursor. A cursor holds the last line number read."""
+def _select_page_of_lines(order: PaymentOrder, cursor: str | None, limit: int) -> tuple[Sequence[int], str | None]:
+    """Return one page's line numbers, and the next page's cursor. A cursor holds the last line number read."""
     start = bisect_right(order.line_numbers, decode_cursor(cursor, tuple[int])[0]) if cursor else 0
     numbers = order.line_numbers[start : start + limit]
     has_more = start + limit < len(order.line_numbers)
-    return await order.source.load_lines(numbers), encode_cursor(numbers[-1]) if has_more else None
+    return numbers, encode_cursor(numbers[-1]) if has_more else None
 
 
 entitlement_router = APIRouter(prefix=COMMISSION_API_PREFIX + "/entitlements/{entitlement}", tags=["orders"])

@@ -22,6 +22,7 @@ from shared.case.people.read_access import (
     CasePart,
     require_may_read_case_part,
 )
+from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.language import RequestLanguage
@@ -52,8 +53,10 @@ async def download_pay_list(
     )
     await log_data_access(request, caller, {line.application for line in pay_list.lines})
     source = PayListOrderLineSource(work, pay_list)
-    benefits = await source.load_benefits(await source.load_lines(range(1, len(pay_list.lines) + 1)))
-    warnings = {line: await find_reason_not_to_pay(work, *benefit) for line, benefit in benefits.items()}
+    warnings = {}
+    async for numbers in iter_releasing_chunks(work, range(1, len(pay_list.lines) + 1)):
+        benefits = await source.load_benefits(await source.load_lines(numbers))
+        warnings |= {line: await find_reason_not_to_pay(work, *benefit) for line, benefit in benefits.items()}
     return build_bank_spreadsheet_response(
         _iter_rows_for_bank_spreadsheet(pay_list, warnings), language, f"pay-list-{number}.xlsx", cash_apart=cash_apart
     )

@@ -1,6 +1,5 @@
 """Records that a treasury has read a payment order, and records its reports of paid and returned payments."""
 
-import asyncio
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from typing import NamedTuple
@@ -31,6 +30,7 @@ from shared.contracts.disclosures import DisclosedPerson, PaymentOrderRead
 from shared.identity.agencies import AgencyIdentity
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
+from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused, raise_combined_request_errors
 from shared.web.agency_readings import record_names_disclosed_to_agency
@@ -88,13 +88,25 @@ async def report_outcomes(
     order = await load_order(work, get_calling_payer_agency(acting.caller).procedures)
     acting.set_actor_role(work, Role.PAYER, provider=order.provider)
     places = _map_line_numbers_to_request_indexes(order, command.lines)
+    refused: list[Refused] = []
+    async for numbers in iter_releasing_chunks(work, list(places)):
+        refused += await _record_outcomes(work, acting, order, command, {number: places[number] for number in numbers})
+        if len(refused) >= MAX_LINE_ERRORS_IN_RESPONSE:
+            break
+    raise_combined_request_errors(refused[:MAX_LINE_ERRORS_IN_RESPONSE])
+    return order.path
+
+
+async def _record_outcomes(
+    work: UnitOfWork, acting: ActorContext, order: PaymentOrder, command: ReportOutcomes, places: Mapping[int, int]
+) -> list[Refused]:
+    """Record the lines in `places`, and return the refusals."""
     lines = await order.source.load_lines(list(places))
     outcomes, benefits = await load_reported_payment_outcomes(work, lines), await order.source.load_benefits(lines)
     returned = [line for line in lines if command.lines[places[line.line]].outcome == "returned"]
     await _prefetch_reasons_to_stop_benefits(work, order, returned, benefits)
     refused: list[Refused] = []
     for line in lines:
-        await asyncio.sleep(0)  # yield to other tasks
         place = places[line.line]
         reported = PaymentOutcomeToRecord(command.lines[place], line, outcomes[line.line], benefits.get(line.line))
         try:
@@ -103,8 +115,7 @@ async def report_outcomes(
             refused.append(refusal.attach_to_field(f"/lines/{place}/on"))
         except refusals.PaymentAlreadyReturned as refusal:
             refused.append(refusal.attach_to_field(f"/lines/{place}/outcome"))
-    raise_combined_request_errors(refused[:MAX_LINE_ERRORS_IN_RESPONSE])
-    return order.path
+    return refused
 
 
 async def _prefetch_reasons_to_stop_benefits(

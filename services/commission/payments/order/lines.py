@@ -4,7 +4,7 @@ A payment order is not stored. It is built from its contract or list on each rea
 orders too.
 """
 
-from collections.abc import Awaitable, Callable, Collection, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
@@ -16,6 +16,7 @@ from services.commission.benefits.entitlement.payee import Payee
 from services.commission.benefits.entitlement.skipped_payments import is_bound_for_replaced_account
 from services.commission.payments.outcome.domain import PaymentOutcomes
 from shared.case.case import Case
+from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -98,7 +99,18 @@ class LinesNotToPay(NamedTuple):
     account_replaced: set[int]
 
 
-async def find_lines_not_to_pay(
+async def iter_lines_with_outcomes(
+    work: UnitOfWork, order: PaymentOrder, numbers: Sequence[int]
+) -> AsyncIterator[tuple[PaymentOrderLine, PaymentOutcomes, LinesNotToPay]]:
+    async for chunk in iter_releasing_chunks(work, numbers):
+        lines = await order.source.load_lines(chunk)
+        outcomes = await load_reported_payment_outcomes(work, lines)
+        not_to_pay = await _find_lines_not_to_pay(work, order, lines)
+        for line in lines:
+            yield line, outcomes[line.line], not_to_pay
+
+
+async def _find_lines_not_to_pay(
     work: UnitOfWork, order: PaymentOrder, lines: Sequence[PaymentOrderLine]
 ) -> LinesNotToPay:
     benefits = await order.source.load_benefits(lines)

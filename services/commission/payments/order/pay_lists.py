@@ -1,15 +1,15 @@
 """Builds the payment order for a pay list. Its line numbers match the rows of the spreadsheet for the bank."""
 
-import asyncio
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from uuid import uuid5
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import Payee, get_personal_text_or_empty
+from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.payments.order.lines import BenefitPaymentReference, PaymentOrder, PaymentOrderLine
 from services.commission.payments.payment.domain import IssuedPayList, PayListLine
-from services.commission.payments.payment.handlers import load_entitlements_with_cases, load_pay_list_register
+from services.commission.payments.payment.handlers import load_pay_list_register
 from shared.case.loading import load_case
 from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.payment_orders import build_pay_list_order_path
@@ -47,7 +47,8 @@ class PayListOrderLineSource:
         for line, (_, part) in zip(lines, places, strict=True):
             if part:
                 await self.work.load_stream_version_before_append(part_of(line.case.application, part))
-        loaded = await load_entitlements_with_cases(self.work, [line.key for line in lines])
+        await self.work.prefetch_events((), [Entitlement.create_id(line.key) for line in lines])
+        loaded = [await load_entitlement_with_case(self.work, line.key) for line in lines]
         return {
             line.line: BenefitPaymentReference(entitlement, ordinal)
             for line, (_, entitlement), (ordinal, _) in zip(lines, loaded, places, strict=True)
@@ -64,7 +65,6 @@ class PayListOrderLineSource:
         return [found[stream] for stream in streams]
 
     async def _build_payment_order_line(self, number: int, line: PayListLine) -> PaymentOrderLine:
-        await asyncio.sleep(0)  # yield to other tasks: loading a thousand cases takes seconds
         case, person = await load_case(self.work, line.application), line.number.person
         iin, name, address = map(get_personal_text_or_empty, (line.number, line.name, line.address))
         payee = Payee(person, iin, name, PaymentDetails(iban=line.account, cash=line.cash), address)

@@ -47,7 +47,9 @@ class RecipientListOrderLineSource:
     entries: dict[int, RecipientListPersonEntry] = field(default_factory=dict)
 
     async def load_lines(self, numbers: Sequence[int]) -> list[PaymentOrderLine]:
-        for part in sorted({bisect_left(self.last_lines, number) + 1 for number in numbers}):
+        for part in sorted(
+            {bisect_left(self.last_lines, number) + 1 for number in numbers if number not in self.entries}
+        ):
             await asyncio.sleep(0)  # yield to other tasks
             people = [p for p in await load_payable_people(self.work, self.case, part) if not self.payment.is_held(p)]
             for number, person in enumerate(people, self.last_lines[part - 1] - len(people) + 1):

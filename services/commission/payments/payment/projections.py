@@ -28,6 +28,7 @@ from shared.case.money.payment_status import (
     is_granted_in_kind,
 )
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
+from shared.case.routine_events import is_reminder_or_confirmation
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.money import ShareChanged, Standing
 from shared.contracts.payment_details import PaymentDetails
@@ -190,7 +191,11 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
             status = calculate_payment_status(case, gives)
             status_columns = _build_payment_status_columns(
                 status,
-                max(event.at for event in case.events.values()),
+                max(
+                    case.events[row.id].at
+                    for row in rows
+                    if is_case_event(row) and not is_reminder_or_confirmation(row)
+                ),
                 get_payment_details(case),
             )
             entries.append({**identity, "goods": is_granted_in_kind(case), **status_columns})
@@ -218,8 +223,10 @@ ENTITLEMENTS_PROJECTION = Projection(
     load_projection_context,
     project_entitlements,
     person_column="person",
+    fold_version=2,
     inputs_version=get_all_calendar_data_versions,
     totals=ENTITLEMENT_TOTALS,
+    ignores=is_reminder_or_confirmation,
 )
 
 

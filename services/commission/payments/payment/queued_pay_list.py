@@ -18,9 +18,10 @@ from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.entitlement.payout import Payout, describe_payouts
 from services.commission.benefits.entitlement.projections import build_warning_of_open_reviews
 from services.commission.payments.payment.handlers import (
+    begin_pay_list,
     find_cases_whose_account_bounced_payment,
-    load_queued_pay_list_payments,
-    record_payments_on_new_pay_list,
+    finish_pay_list,
+    iter_queued_pay_list_payments,
 )
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
@@ -30,10 +31,13 @@ PAYEES_PER_PAGE = 100
 
 
 async def _pay_unchanged_lines(work: UnitOfWork, acting: ActorContext, request: ConfirmationRequest, _: None) -> str:
-    drawn = await load_queued_pay_list_payments(work, request, list(request.proposal.pinned_versions))
-    if not (payments := [payment for payment in drawn if not payment.is_empty]):
+    draft = await begin_pay_list(work, acting, request.proposal.provider)
+    async for payment in iter_queued_pay_list_payments(work, request, list(request.proposal.pinned_versions)):
+        if not payment.is_empty:
+            await draft.add_payment(payment)
+    if not draft.planned:
         raise ConfirmationOutdated
-    return await record_payments_on_new_pay_list(work, acting, request.proposal.provider, payments)
+    return await finish_pay_list(draft, acting)
 
 
 async def _describe_pay_list(
@@ -41,10 +45,14 @@ async def _describe_pay_list(
 ) -> QueuedCommandDetails:
     if request.state != "waiting":
         return {}
-    drawn = await load_queued_pay_list_payments(work, request, list(request.proposal.pinned_versions))
+    drawn = []
+    numbers = set()
+    async for payment in iter_queued_pay_list_payments(work, request, list(request.proposal.pinned_versions)):
+        drawn.append(payment.copy_sums())
+        numbers.add(payment.case.registered.number)
     changed = sum(payment.is_empty for payment in drawn)
     left_off = {"changed_since": changed} if changed else {}
-    payer, numbers = await load_payer(work, request.proposal.provider), {p.case.registered.number for p in drawn}
+    payer = await load_payer(work, request.proposal.provider)
     returned = numbers.intersection(await find_cases_whose_account_bounced_payment(work, payer.code, payer.today))
     warning = {"returned_cases": tuple(sorted(returned))} if returned else {}
     warning |= await build_warning_of_open_reviews(work.store, payer.code, list(numbers))
@@ -54,10 +62,8 @@ async def _describe_pay_list(
 
 async def _list_payees(work: UnitOfWork, request: ConfirmationRequest, page: int, language: Language) -> PayeePage:
     keys = list(request.proposal.pinned_versions)
-    drawn = await load_queued_pay_list_payments(
-        work, request, keys[(page - 1) * PAYEES_PER_PAGE : page * PAYEES_PER_PAGE]
-    )
-    return [_build_payee_line(payment, language) for payment in drawn], -(-len(keys) // PAYEES_PER_PAGE)
+    drawn = iter_queued_pay_list_payments(work, request, keys[(page - 1) * PAYEES_PER_PAGE : page * PAYEES_PER_PAGE])
+    return [_build_payee_line(payment, language) async for payment in drawn], -(-len(keys) // PAYEES_PER_PAGE)
 
 
 def _build_payee_line(payment: Payout, language: Language) -> ConfirmationLineResponse:

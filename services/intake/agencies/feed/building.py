@@ -21,6 +21,7 @@ from services.intake.agencies.feed.fold import (
 from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.people import PeopleListed
 from shared.kernel.commands.cache import BYPASS_CACHE
+from shared.kernel.commands.chunks import split_into_chunks
 from shared.kernel.projections.fold import start_worker_process_pool
 from shared.kernel.runtime.cores import count_usable_cores
 from shared.kernel.sequential_read_model import trace_recent_events
@@ -73,11 +74,13 @@ class FeedBuilder:
         row_version, folded = await projections.read_feed_progress_of_subjects(self.store, batch.after, list(newest))
         subjects = [subject for subject, position in newest.items() if position > folded.get(subject, START_POSITION)]
         with trace_recent_events(projections.FEED_NAME, batch.rows):
-            tasks, context = await load_feed_row_inputs(self.store, self.vault, subjects, folded)
-            await projections.commit_feed_rows_and_checkpoint(
-                self.store, batch, row_version, await self._compute_feed_rows(tasks, context)
-            )
-        self._subjects_computed_while_behind += len(tasks) if is_behind else 0
+            results = []
+            for chunk in split_into_chunks(subjects):
+                results += await self._compute_feed_rows(
+                    *await load_feed_row_inputs(self.store, self.vault, chunk, folded)
+                )
+            await projections.commit_feed_rows_and_checkpoint(self.store, batch, row_version, results)
+        self._subjects_computed_while_behind += len(results) if is_behind else 0
         return is_behind
 
     def stop_workers(self) -> None:

@@ -24,6 +24,7 @@ from shared.case.examination import EXAMINATION_STEP_KIND, ExaminationSummary, s
 from shared.case.loading import may_have_step_of_kind
 from shared.case.people.parties import get_applicant_and_representative_accounts
 from shared.case.projections import ProjectionContext, is_case_event
+from shared.case.routine_events import is_routine_event
 from shared.contracts.expertise import ExpertiseConcluded, ExpertiseCorrected
 from shared.contracts.intake import MaterialsSent
 from shared.identity.roles import Role
@@ -100,6 +101,7 @@ EXAMINATIONS_PROJECTION = Projection(
     build_examination_rows,
     person_column="person",
     inputs_version=get_all_calendar_data_versions,
+    ignores=is_routine_event,
 )
 
 

@@ -28,6 +28,7 @@ from services.intake.offices.search.context import load_register_projection_cont
 from services.intake.offices.search.projections import WORDS_MATCH_SQL, SearchCondition
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.projections import is_case_event
+from shared.case.routine_events import is_reminder_or_confirmation
 from shared.contracts.people import ListRecalculated
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -115,6 +116,7 @@ REGISTER_PROJECTION = Projection(
     inputs_version=get_all_calendar_data_versions,
     totals=REGISTER_TOTALS,
     find_dependents=find_successors_of_recalculated_cases,
+    ignores=is_reminder_or_confirmation,
 )
 
 

@@ -23,6 +23,7 @@ from shared.case.deadlines.overdue import get_earliest_deadline
 from shared.case.deadlines.total_deadline import get_overall_case_deadline
 from shared.case.people.assignees import find_assigned_or_last_executor, get_involved_offices_except_provider
 from shared.case.projections import ProjectionContext, is_case_event
+from shared.case.routine_events import is_reminder_or_confirmation
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.read_scope import fetch_once_per_scope
@@ -231,6 +232,7 @@ APPLICATIONS_PROJECTION = Projection(
     person_column="person",
     fold_version=5,
     inputs_version=get_all_calendar_data_versions,
+    ignores=is_reminder_or_confirmation,
 )
 
 
