@@ -27,6 +27,7 @@ BENCHMARK_NAMES = (
     "office",
     "feed",
     "rebuild",
+    "workers",
     "sockets",
     "backup",
     "growth",

@@ -1,36 +1,135 @@
-"""Benchmark: rebuild the cabinet read model from a million events."""
+"""Benchmark: what building all read models adds to a start, with and without `prepare-upgrade`, and what `verify` costs."""
 
-import time
+import json
+import os
+import re
+from collections import Counter
+from contextlib import AsyncExitStack, suppress
+from pathlib import Path
+from typing import NamedTuple
 
-from services.notification.cabinet.projections import APPLICATION_STATE_PROJECTION
-from shared.kernel.projections.projection import Projector
-from shared.kernel.projections.rebuild import rebuild_read_model
-from tests.benchmarks.framework import Metric, Report, RunOptions
-from tests.benchmarks.postgres import server
-from tests.benchmarks.seeds import load_public_template
-from tests.benchmarks.town import town
+from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.provision import get_database_name
+from deploy.postgres.session import open_session
+from reglament.client.verify import Verification
+from reglament.storage.stores import open_event_store
+from shared.contracts.services import SERVICES
+from tests.benchmarks.framework import Metric, Report, RunOptions, record_values
+from tests.benchmarks.postgres import temporary_folder
+from tests.benchmarks.processes import list_process_tree, read_cpu_milliseconds
+from tests.benchmarks.releases import CHECKOUT, GROWTH_GOALS_RELEASE_COMMIT, build_growth_goal, extract_release
+from tests.benchmarks.seeds import SELECT_SUBJECT_SQL, CaseTemplate, build_uuid_sql
+from tests.benchmarks.usage import track_peak_memory, wait_until_idle
+from tests.support.earlier_release import restore_released_backup, run_command, serve
+
+REBUILD_CPU = "rebuilding: added CPU"
+REBUILD_MEMORY = "rebuilding: added memory"
+PREPARED_CPU = "prepared upgrade: added CPU"
+VERIFY_CPU = "verify: CPU"
+BACKUP_CASE_COUNT = 39
+LIST_CASES_SQL = "select subject from events where type = 'ApplicationRegistered'"
+OUTDATE_SQL = "update views set form = 'outdated' where name not in ('feed', 'journal', 'benefit_reviews')"
+
+
+class StartCost(NamedTuple):
+    cpu_seconds: float
+    megabytes: float
+
+
+async def multiply_cases(postgres: EmbeddedPostgres, service: str, factor: int) -> None:
+    """Copy each case's integration events to before every checkpoint, so that only a rebuild reads them."""
+    store = await open_event_store(postgres, service)
+    dsn = postgres.build_database_dsn(get_database_name(service))
+    async with open_session(dsn) as admin:
+        await admin.execute("alter table events alter tx set default '1'")
+        for case in await store.pool.fetch(LIST_CASES_SQL):
+            rows = await store.pool.fetch(SELECT_SUBJECT_SQL, case["subject"])
+            ids = [case["subject"], *(json.loads(r.data)["complaint"] for r in rows if r.type == "ComplaintRegistered")]
+            await CaseTemplate(rows, {old: f"{build_uuid_sql(old)}::text" for old in ids}).insert_clones(dsn, 2, factor)
+        await admin.execute("alter table events alter tx set default pg_current_xact_id()")
+    await store.close()
+    await CaseTemplate.vacuum_and_checkpoint(dsn)
+
+
+async def outdate_read_models(home: Path) -> None:
+    with EmbeddedPostgres(home) as postgres:
+        for service in SERVICES:
+            async with open_session(postgres.build_database_dsn(get_database_name(service))) as admin:
+                await admin.execute(OUTDATE_SQL)
+
+
+async def measure_start(release: Path, home: Path) -> StartCost:
+    """The memory is the peak of all this process's children except PostgreSQL."""
+    async with AsyncExitStack() as running:
+        async with track_peak_memory(os.getpid(), read_children_megabytes) as peak:
+            pid, _ = await running.enter_async_context(serve(release, home))
+        return StartCost(read_cpu_milliseconds(pid) / 1000, peak.total())
+
+
+def read_children_megabytes(pid: int) -> Counter[str]:
+    """Count anonymous memory, which does not depend on what other programs share."""
+    megabytes = Counter[str]()
+    for child in list_process_tree(pid)[1:]:
+        with suppress(OSError):  # The process has just exited.
+            match = re.search(r"Name:\s+(\S+).*RssAnon:\s+(\d+)", Path(f"/proc/{child}/status").read_text(), re.DOTALL)
+            if match and match[1] != "postgres":
+                megabytes[match[1]] += int(match[2]) // 1024
+    return megabytes
+
+
+async def measure_verify(release: Path, home: Path) -> float:
+    async with serve(release, home) as (pid, operator):
+        before = await wait_until_idle(pid)
+        assert (await Verification(operator, lambda _: None, patience=20).run())["differences"] == []
+        return (read_cpu_milliseconds(pid) - before) / 1000
+
+
+async def measure_release(release: Path, home: Path, factor: int) -> dict[str, float]:
+    await restore_released_backup(GROWTH_GOALS_RELEASE_COMMIT, release, home)
+    verify_seconds = await measure_verify(release, home)
+    ordinary = await measure_start(release, home)
+    with EmbeddedPostgres(home) as postgres:
+        for service in SERVICES:
+            await multiply_cases(postgres, service, factor)
+    await outdate_read_models(home)
+    upgrading = rebuilding = await measure_start(release, home)
+    if release == CHECKOUT:
+        await outdate_read_models(home)
+        await run_command(release, home, "prepare-upgrade")
+        upgrading = await measure_start(release, home)
+    return {
+        REBUILD_CPU: rebuilding.cpu_seconds - ordinary.cpu_seconds,
+        REBUILD_MEMORY: rebuilding.megabytes - ordinary.megabytes,
+        PREPARED_CPU: upgrading.cpu_seconds - ordinary.cpu_seconds,
+        VERIFY_CPU: verify_seconds,
+    }
 
 
 async def measure(scale: RunOptions) -> Report:
-    target_events = scale.pick_int(1_000_000, 20_000)
-    with server() as postgres:
-        async with town(postgres) as system:
-            application = await system.run_example_case()
-            await system.quiet()
-            store, vault = system.get_store("notification"), system.vaults["notification"]
-            seed = await load_public_template(store, application)
-            cases = target_events // len(seed.rows)
-            await seed.insert_clones(postgres.build_database_dsn("reglament_notification"), 1, cases)
-            await seed.vacuum_and_checkpoint(postgres.build_database_dsn("reglament_notification"))
-            events = await store.pool.fetchval("select count(*) from events where subject is not null")
-            started_at = time.perf_counter()
-            await rebuild_read_model(Projector(APPLICATION_STATE_PROJECTION, store, vault))
-            rate = events / (time.perf_counter() - started_at)
+    factor = scale.pick_int(42, 3)
+    metrics = [
+        Metric(name, unit, build_growth_goal(scale.beside, at_most, aim), beside=scale.beside)
+        for name, unit, at_most, aim in (
+            (REBUILD_CPU, "s", 0.6, 0.4),
+            (REBUILD_MEMORY, "MB", 0.3, 0.15),
+            (PREPARED_CPU, "s", 0.15, 0.05),
+            (VERIFY_CPU, "s", 1.2, 0.5),
+        )
+    ]
+    with temporary_folder() as folder:
+        record_values(metrics, await measure_release(CHECKOUT, folder / "home", factor), is_baseline=False)
+    if scale.beside:
+        with temporary_folder() as folder, extract_release(scale.beside) as earlier:
+            record_values(metrics, await measure_release(earlier, folder / "home", factor), is_baseline=True)
     return Report(
-        f"Rebuilding the cabinet's read model from {target_events:,} events",
-        "",
-        "The rebuild reads, decrypts and validates every event, calculates each case's full cabinet state, and "
-        "writes it to a new table next to the live one.",
-        [Metric("rebuild", "events/s", product_values=[rate])],
-        [f"The event store holds {cases:,} interleaved cases of {len(seed.rows)} events each."],
+        "Rebuilding, a prepared upgrade and verify",
+        "The earlier release prepares nothing, so its upgrade costs a rebuild." if scale.beside else "",
+        "`reglament run` until it serves, with every projection outdated, less an ordinary start. The CPU time includes "
+        "PostgreSQL, and the memory does not. Each side is measured once.",
+        metrics,
+        [
+            f"The {BACKUP_CASE_COUNT * factor:,} cases are the {BACKUP_CASE_COUNT} of a released backup, with copies of their "
+            "integration events. `verify` and the ordinary start run before the copying.",
+            "No event arrives between the preparation and the start. The journal, the reviews and the feed are not rebuilt.",
+        ],
     )

@@ -4,7 +4,7 @@ import asyncio
 import re
 import time
 from collections import Counter
-from collections.abc import AsyncIterator, Awaitable
+from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 from typing import NamedTuple
@@ -47,13 +47,15 @@ async def wait_until_idle(pid: int) -> float:
 
 
 @asynccontextmanager
-async def track_peak_memory(pid: int, without: str = "") -> AsyncIterator[Counter[str]]:
+async def track_peak_memory(
+    pid: int, without: str = "", read: Callable[[int], Counter[str]] | None = None
+) -> AsyncIterator[Counter[str]]:
     """Yield a counter that holds a process tree's megabytes by process name, at the moment when their sum was highest."""
     peak = Counter[str]()
 
     async def sample_forever() -> None:
         while True:
-            sample = await asyncio.to_thread(read_megabytes_by_name, pid)
+            sample = await asyncio.to_thread(read or read_megabytes_by_name, pid)
             del sample[without]
             if sample.total() > peak.total():
                 peak.clear()

@@ -15,11 +15,13 @@ from shared.case.questions import build_url_path_for_agency_answer, list_questio
 from shared.contracts.canonical import canonical
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.identity.roles import Role
+from shared.kernel.store.documents import delete_document
 from shared.procedure.editions import PublishedEdition, parse_edition
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.agencies.registers import add_register, read_case
 from tests.intake.intake_client import SAMPLE_PDF, IntakeClient, package_body
 from tests.support.law_today import build_grant, local_time
+from tests.support.missing_files import list_missing_files
 
 PROCEDURE, PROVIDER = "karaganda-today/new-business-ideas", "karaganda-today"
 
@@ -133,6 +135,10 @@ async def test_waiver_at_the_counter_needs_a_scan_and_cannot_precede_the_announc
     (await waive({"scans": scans, "at": handed_in_at.isoformat()})).raise_for_status()
     waived = (await read_case(counter, application)).get_latest_event(HearingWaived)
     assert (waived.happened_at, waived.handed_in_through) == (handed_in_at, "chancellery")
+    assert await list_missing_files(counter.node.store, counter.node.vault) == []
+    await delete_document(counter.node.store.pool, (await read_case(counter, application)).person, scans[0])
+    missing = await list_missing_files(counter.node.store, counter.node.vault)
+    assert f"intake:{application}" in [problem.subject for problem in missing]
 
 
 async def test_unpaid_fee_is_announced_and_left_to_the_executor(counter: IntakeClient) -> None:
