@@ -10,13 +10,14 @@ from typing import TypedDict
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import PostgresCluster, get_database_name, get_owner_role
+from deploy.postgres.requirements import require_connection
 from deploy.postgres.session import open_session
 from deploy.requirements import RequirementsNotMet
 from reglament.interpreter import tune_interpreter_after_startup
 from reglament.service_apps import build_service_node
 from reglament.settings import Settings
 from reglament.storage import stores
-from reglament.storage.backup import require_connection, require_installation
+from reglament.storage.backup import require_installation
 from reglament.storage.external_postgres import find_external_postgres, require_no_foreign_databases
 from reglament.storage.moved_stores import is_restored_from_other_postgres_cluster
 from reglament.storage.passwords import SECRETS_FOLDER

@@ -1,17 +1,19 @@
 """Benchmark: what building all read models adds to a start, with and without `prepare-upgrade`, and what `verify` costs."""
 
+import asyncio
 import json
 import os
 import re
 from collections import Counter
-from contextlib import AsyncExitStack, suppress
+from contextlib import AsyncExitStack, nullcontext, suppress
+from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name
 from deploy.postgres.session import open_session
-from reglament.client.verify import Verification
+from reglament.operate.health import EXIT_CHECK_FAILED
 from reglament.storage.stores import open_event_store
 from shared.contracts.services import SERVICES
 from tests.benchmarks.framework import Metric, Report, RunOptions, record_values
@@ -37,7 +39,7 @@ class StartCost(NamedTuple):
 
 
 async def multiply_cases(postgres: EmbeddedPostgres, service: str, factor: int) -> None:
-    """Copy each case's integration events to before every checkpoint, so that only a rebuild reads them."""
+    """Copy each case's integration events to before every checkpoint, and outdate the read models."""
     store = await open_event_store(postgres, service)
     dsn = postgres.build_database_dsn(get_database_name(service))
     async with open_session(dsn) as admin:
@@ -47,60 +49,53 @@ async def multiply_cases(postgres: EmbeddedPostgres, service: str, factor: int) 
             ids = [case["subject"], *(json.loads(r.data)["complaint"] for r in rows if r.type == "ComplaintRegistered")]
             await CaseTemplate(rows, {old: f"{build_uuid_sql(old)}::text" for old in ids}).insert_clones(dsn, 2, factor)
         await admin.execute("alter table events alter tx set default pg_current_xact_id()")
+        await admin.execute(OUTDATE_SQL)
     await store.close()
     await CaseTemplate.vacuum_and_checkpoint(dsn)
 
 
-async def outdate_read_models(home: Path) -> None:
-    with EmbeddedPostgres(home) as postgres:
-        for service in SERVICES:
-            async with open_session(postgres.build_database_dsn(get_database_name(service))) as admin:
-                await admin.execute(OUTDATE_SQL)
-
-
 async def measure_start(release: Path, home: Path) -> StartCost:
-    """The memory is the peak of all this process's children except PostgreSQL."""
     async with AsyncExitStack() as running:
-        async with track_peak_memory(os.getpid(), read_children_megabytes) as peak:
+        async with track_peak_memory(os.getpid(), read=partial(read_installation_megabytes, home)) as peak:
             pid, _ = await running.enter_async_context(serve(release, home))
         return StartCost(read_cpu_milliseconds(pid) / 1000, peak.total())
 
 
-def read_children_megabytes(pid: int) -> Counter[str]:
-    """Count anonymous memory, which does not depend on what other programs share."""
+def read_installation_megabytes(home: Path, pid: int) -> Counter[str]:
+    """Count the anonymous memory of the descendants that use this home, except PostgreSQL."""
     megabytes = Counter[str]()
     for child in list_process_tree(pid)[1:]:
         with suppress(OSError):  # The process has just exited.
             match = re.search(r"Name:\s+(\S+).*RssAnon:\s+(\d+)", Path(f"/proc/{child}/status").read_text(), re.DOTALL)
-            if match and match[1] != "postgres":
+            if match and match[1] != "postgres" and bytes(home) in Path(f"/proc/{child}/environ").read_bytes():
                 megabytes[match[1]] += int(match[2]) // 1024
     return megabytes
 
 
 async def measure_verify(release: Path, home: Path) -> float:
-    async with serve(release, home) as (pid, operator):
+    async with serve(release, home) as (pid, _):
         before = await wait_until_idle(pid)
-        assert (await Verification(operator, lambda _: None, patience=20).run())["differences"] == []
+        # The release that took the backup finds differences in its own journal.
+        await run_command(release, home, "verify", exit_codes=(0,) if release == CHECKOUT else (0, EXIT_CHECK_FAILED))
         return (read_cpu_milliseconds(pid) - before) / 1000
 
 
-async def measure_release(release: Path, home: Path, factor: int) -> dict[str, float]:
-    await restore_released_backup(GROWTH_GOALS_RELEASE_COMMIT, release, home)
-    verify_seconds = await measure_verify(release, home)
-    ordinary = await measure_start(release, home)
-    with EmbeddedPostgres(home) as postgres:
-        for service in SERVICES:
-            await multiply_cases(postgres, service, factor)
-    await outdate_read_models(home)
-    upgrading = rebuilding = await measure_start(release, home)
-    if release == CHECKOUT:
-        await outdate_read_models(home)
-        await run_command(release, home, "prepare-upgrade")
+async def measure_upgrade(release: Path, factor: int, *, is_prepared: bool = False) -> dict[str, float]:
+    with temporary_folder() as folder:
+        home = folder / "home"
+        await restore_released_backup(GROWTH_GOALS_RELEASE_COMMIT, release, home)
+        verify_seconds = await measure_verify(release, home)
+        ordinary = await measure_start(release, home)
+        with EmbeddedPostgres(home) as postgres:
+            await asyncio.gather(*(multiply_cases(postgres, service, factor) for service in SERVICES))
+        if is_prepared:
+            await run_command(release, home, "prepare-upgrade")
         upgrading = await measure_start(release, home)
+    added_seconds = upgrading.cpu_seconds - ordinary.cpu_seconds
     return {
-        REBUILD_CPU: rebuilding.cpu_seconds - ordinary.cpu_seconds,
-        REBUILD_MEMORY: rebuilding.megabytes - ordinary.megabytes,
-        PREPARED_CPU: upgrading.cpu_seconds - ordinary.cpu_seconds,
+        REBUILD_CPU: added_seconds,
+        REBUILD_MEMORY: upgrading.megabytes - ordinary.megabytes,
+        PREPARED_CPU: added_seconds,
         VERIFY_CPU: verify_seconds,
     }
 
@@ -116,16 +111,20 @@ async def measure(scale: RunOptions) -> Report:
             (VERIFY_CPU, "s", 1.2, 0.5),
         )
     ]
-    with temporary_folder() as folder:
-        record_values(metrics, await measure_release(CHECKOUT, folder / "home", factor), is_baseline=False)
-    if scale.beside:
-        with temporary_folder() as folder, extract_release(scale.beside) as earlier:
-            record_values(metrics, await measure_release(earlier, folder / "home", factor), is_baseline=True)
+    with extract_release(scale.beside) if scale.beside else nullcontext() as earlier:
+        plain, prepared, *baselines = await asyncio.gather(
+            measure_upgrade(CHECKOUT, factor),
+            measure_upgrade(CHECKOUT, factor, is_prepared=True),
+            *([measure_upgrade(earlier, factor)] if earlier else []),
+        )
+    record_values(metrics, plain | {PREPARED_CPU: prepared[PREPARED_CPU]}, is_baseline=False)
+    for baseline in baselines:
+        record_values(metrics, baseline, is_baseline=True)
     return Report(
         "Rebuilding, a prepared upgrade and verify",
         "The earlier release prepares nothing, so its upgrade costs a rebuild." if scale.beside else "",
         "`reglament run` until it serves, with every projection outdated, less an ordinary start. The CPU time includes "
-        "PostgreSQL, and the memory does not. Each side is measured once.",
+        "PostgreSQL, and the memory does not. The sides run once, at the same time.",
         metrics,
         [
             f"The {BACKUP_CASE_COUNT * factor:,} cases are the {BACKUP_CASE_COUNT} of a released backup, with copies of their "

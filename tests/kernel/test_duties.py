@@ -5,9 +5,9 @@ from collections.abc import Sequence
 
 import pytest
 
+from shared.kernel.store import worker_duties
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
-from shared.kernel.subscriptions import duties
 from shared.kernel.subscriptions.subscription import run_subscription
 from tests.kernel.loan_projection import record_loan_opened
 from tests.support.waiting import eventually, run_in_background
@@ -15,7 +15,7 @@ from tests.support.waiting import eventually, run_in_background
 
 @pytest.fixture
 def workers(store: EventStore, second_process_store: EventStore, monkeypatch: pytest.MonkeyPatch) -> list[EventStore]:
-    monkeypatch.setattr(duties, "HEARTBEAT_SECONDS", 0.02)
+    monkeypatch.setattr(worker_duties, "HEARTBEAT_SECONDS", 0.02)
     for worker in (store, second_process_store):
         worker.duties.share(["loans"])
     return [store, second_process_store]
@@ -26,11 +26,11 @@ async def wait_for_main_duty(worker: EventStore) -> None:
 
 
 def test_worker_with_the_main_duty_gets_no_other() -> None:
-    main = duties.compute_lock_key(duties.MAIN_DUTY)
+    main = worker_duties.compute_lock_key(worker_duties.MAIN_DUTY)
     all_duties = (1, 2, 3, main)
-    assert duties.assign_duties(dict.fromkeys(all_duties, (10, 20))) == {main: 10, 1: 20, 2: 20, 3: 20}
-    assert duties.assign_duties(dict.fromkeys(all_duties, (10, 20, 30))) == {main: 10, 1: 20, 2: 30, 3: 20}
-    assert duties.assign_duties({main: [10, 20], 1: [10]}) == {main: 10, 1: 10}
+    assert worker_duties.assign_duties(dict.fromkeys(all_duties, (10, 20))) == {main: 10, 1: 20, 2: 20, 3: 20}
+    assert worker_duties.assign_duties(dict.fromkeys(all_duties, (10, 20, 30))) == {main: 10, 1: 20, 2: 30, 3: 20}
+    assert worker_duties.assign_duties({main: [10, 20], 1: [10]}) == {main: 10, 1: 10}
 
 
 async def test_one_worker_computes_each_batch(workers: list[EventStore], vault: KeyVault) -> None:
@@ -64,7 +64,7 @@ async def test_duty_is_handed_over_only_after_its_batch(workers: list[EventStore
 
 
 async def test_silent_worker_loses_its_duty(workers: list[EventStore], monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(duties, "SILENT_WORKER_TIMEOUT", "300ms")
+    monkeypatch.setattr(worker_duties, "SILENT_WORKER_TIMEOUT", "300ms")
     first, second = (worker.duties for worker in workers)
     with first.apply_for("loans"), second.apply_for("loans"):
         async with run_in_background(first.run()):

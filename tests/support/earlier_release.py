@@ -18,11 +18,11 @@ START_TIMEOUT_SECONDS = 900
 EMBEDDED_DEMO = ("run", "--demo")
 
 
-async def run_command(release: Path, home: Path, *arguments: str | Path) -> str:
+async def run_command(release: Path, home: Path, *arguments: str | Path, exit_codes: tuple[int, ...] = (0,)) -> str:
     async with start_process("reglament", *arguments, release=release, REGLAMENT_HOME=str(home)) as process:
         assert process.stdout
         output = (await process.stdout.read()).decode()
-        assert await process.wait() == 0, output
+        assert await process.wait() in exit_codes, output
     return output
 
 

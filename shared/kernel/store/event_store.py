@@ -31,7 +31,7 @@ from shared.kernel.store.stream_locks import (
     lock_streams_and_check_versions,
     open_transaction_if_locks_needed,
 )
-from shared.kernel.subscriptions.duties import WorkerDuties
+from shared.kernel.store.worker_duties import WorkerDuties
 from shared.telemetry.metrics import EVENT_APPEND_SECONDS_HISTOGRAM
 from shared.telemetry.spans import trace_event_store_append
 
