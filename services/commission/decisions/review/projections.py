@@ -34,6 +34,8 @@ from shared.kernel.store.event_store import EventRow, EventStore
 
 DELETE_ROWS_SQL = "delete from views.benefit_reviews where subject = any($1::text[])"
 INSERT_ROW_SQL = "insert into views.benefit_reviews values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)"
+IS_ANY_STORED_SQL = """select exists(select from views.benefit_reviews where subject = any($2::text[]))
+  or exists(select from held where reader = $1 and subject = any($2::text[]))"""
 COUNT_ROWS_SQL = "select count(*) from views.benefit_reviews"
 PAGE_OF_ROWS_SQL = "select subject, kinds from views.benefit_reviews where subject > $1 order by subject limit $2"
 BY_SOURCE_SQL = "select subject from views.benefit_reviews where sources && $1::text[]"

@@ -29,8 +29,6 @@ from shared.refusal import DatabaseUnavailable
 
 LOCK_CHECKPOINT_SQL = f"{REVIEW_TABLES.select_checkpoint_sql} and tx = $1 and position = $2 for update of cursors"
 RELEASE_HOLDS_SQL = "delete from held where reader = $1 and subject = any($2::text[])"
-IS_ANY_STORED_SQL = """select exists(select from views.benefit_reviews where subject = any($2::text[]))
-  or exists(select from held where reader = $1 and subject = any($2::text[]))"""
 
 
 class ReviewList:
@@ -110,7 +108,7 @@ class ReviewList:
         """Raises CheckpointMovedByAnotherWorker."""
         for page in split_into_chunks(sorted(subjects)):
             rows, holds = await self._project(page)
-            if not (rows or holds or await self.store.pool.fetchval(IS_ANY_STORED_SQL, self.name, page)):
+            if not (rows or holds or await self.store.pool.fetchval(projections.IS_ANY_STORED_SQL, self.name, page)):
                 continue
             async with self.store.pool.acquire() as connection, connection.transaction():
                 if not await connection.fetchrow(LOCK_CHECKPOINT_SQL, *checkpoint):

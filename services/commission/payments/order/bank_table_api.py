@@ -53,7 +53,7 @@ async def download_pay_list(
     )
     await log_data_access(request, caller, {line.application for line in pay_list.lines})
     source = PayListOrderLineSource(work, pay_list)
-    warnings = {}
+    warnings: dict[int, ReasonNotToPay | None] = {}
     async for numbers in iter_releasing_chunks(work, range(1, len(pay_list.lines) + 1)):
         benefits = await source.load_benefits(await source.load_lines(numbers))
         warnings |= {line: await find_reason_not_to_pay(work, *benefit) for line, benefit in benefits.items()}
