@@ -132,7 +132,9 @@ def backup(
     files = run_async_or_exit_on_error(
         create_backup_and_delete_oldest(find_data_folder(), to, keep, encrypt_to or ())
         if keep
-        else create_backup(find_data_folder(), to, tuple(service or SERVICES), encrypt_to or ()),
+        else create_backup(
+            find_data_folder(), to, tuple(service or SERVICES), encrypt_to or (), uses_day_files=not service
+        ),
         "Backing up",
     )
     print_result([str(f) for f in files], as_json, "\n".join)

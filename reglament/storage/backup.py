@@ -58,6 +58,8 @@ async def create_backup(
     services: tuple[str, ...] = SERVICES,
     encrypt_to: Sequence[str] = (),
     earlier: Sequence[Path] = (),
+    *,
+    uses_day_files: bool = True,
 ) -> list[Path]:
     """Dump the services' databases and return the dumps. A full backup includes the vault. The installation may be
     running.
@@ -81,7 +83,7 @@ async def create_backup(
         tools = await PostgresTools.choose_and_warn(cluster)
         with lock_backup_folder(folder), _use_staging_folder(folder) as staging:
             shared = [backup / "services" for backup in earlier or [folder]]
-            documents = DocumentBackup(tools, keys, staging / "services", folder / "services", shared)
+            documents = DocumentBackup(tools, keys, staging / "services", folder / "services", shared, uses_day_files)
             taken_at, files = await _dump_databases(home, tools, services, staging, documents)
             if is_full:
                 _write_vault_files(home, staging / "vault", keys, taken_at, cluster.database_name_prefix)
@@ -270,7 +272,7 @@ async def _save_snapshot(tools: PostgresTools, snapshot: DatabaseSnapshot, docum
     restore the backup if the upgrade fails.
     """
     options = [f"--snapshot={snapshot.id}"]
-    if has_day_files := await snapshot.connection.fetchval(IS_MIGRATED_FOR_DAY_FILES_SQL):
+    if has_day_files := documents.uses_day_files and await snapshot.connection.fetchval(IS_MIGRATED_FOR_DAY_FILES_SQL):
         options.append("--exclude-table-data=public.documents")
     dump = _dump_database(tools, snapshot.name, documents.staging, documents.public_keys, *options)
     if has_day_files:
@@ -293,10 +295,8 @@ def _dump_database(
     file = folder / f"{name}.dump"
     exclusions = (
         "--exclude-schema=views",
-        *(
-            f"--exclude-table-data={name}"
-            for name in ("sessions", "challenges", "failed_attempts", "spans", "views_next.*")
-        ),
+        "--exclude-table=views_next.*",
+        *(f"--exclude-table-data={name}" for name in ("sessions", "challenges", "failed_attempts", "spans")),
     )
     command = ("pg_dump", get_database_name(name), "--format=custom", *exclusions, *options)
     if public_keys:

@@ -64,7 +64,8 @@ class DocumentBackup:
     """The documents of one backup. All paths are folders named `services`.
 
     New files go into `staging`, from where the caller moves them to `target`. `earlier` are the backups to share files
-    with, newest first. If the new backup replaces one, that is `target` itself.
+    with, newest first. If the new backup replaces one, that is `target` itself. Unless it `uses_day_files`, the
+    documents stay in the dumps.
     """
 
     tools: PostgresTools
@@ -72,6 +73,7 @@ class DocumentBackup:
     staging: Path
     target: Path
     earlier: Sequence[Path]
+    uses_day_files: bool
     _file_names: set[str] = field(default_factory=set)
 
     async def save(self, snapshot: DatabaseSnapshot) -> None:

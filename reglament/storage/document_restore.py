@@ -19,13 +19,20 @@ LOAD_DAY_SQL = "copy documents from stdin (format binary)"
 DAMAGED_DOCUMENTS_ADVICE = (
     "use another copy of the backup, or add --skip-damaged-documents to restore it without the documents of these days"
 )
+LOST_LIST_ADVICE = "With --skip-damaged-documents, the files of documents that are there are restored without this list"
 MAX_NAMED_FILES = 10
 
 
 async def find_intact_day_files(backup: BackupFolder, service: str) -> list[DayFile]:
     """Return the day files that belong to a service's dump. Raises BackupOrRestoreError if one is missing or damaged."""
-    labels = _read_day_list(backup, service)
     folder = backup.path / "services"
+    try:
+        labels = _read_day_list(backup, service)
+    except BackupOrRestoreError as error:
+        if not backup.skips_damaged_documents:
+            raise BackupOrRestoreError(f"{error}. {LOST_LIST_ADVICE}") from None
+        sys.stderr.write(f"warning: {service} has no readable list of documents, so a missing day goes unnoticed\n")
+        labels = _list_newest_labels(folder, service)
     present = [file for file in list_day_files(folder, service) if file.label in labels]
     intact = {}
     for file in _track_files(f"Checking the documents of {service}", present):
@@ -66,6 +73,12 @@ def _read_day_list(backup: BackupFolder, service: str) -> set[str]:
         return set(json.loads(backup.read_file(name)))
     except (ValueError, TypeError):
         raise BackupOrRestoreError(f"{backup.locate_file(name)} is damaged; use another copy of the backup") from None
+
+
+def _list_newest_labels(folder: Path, service: str) -> set[str]:
+    """An interrupted backup can leave two files of one day."""
+    files = sorted(list_day_files(folder, service), key=lambda file: file.path.stat().st_mtime)
+    return set({file.label.rpartition(".")[0]: file.label for file in files}.values())
 
 
 def _describe_loss(folder: Path, label: str, damaged: Path | None) -> str:

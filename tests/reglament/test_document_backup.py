@@ -207,7 +207,9 @@ async def test_missing_file_is_named_until_the_next_backup_writes_it(office: Off
 
 async def test_dump_alone_is_not_taken_for_an_earlier_releases_backup(office: Office) -> None:
     backup = await office.back_up("only")
-    for path in (*list_days(backup), backup / "services" / "intake.documents"):
+    (backup / "services" / "intake.documents").unlink()
+    assert len(await find_intact_day_files(BackupFolder(backup, skips_damaged_documents=True), "intake")) == 2
+    for path in list_days(backup):
         path.unlink()
     with pytest.raises(BackupOrRestoreError, match=r"missing: .*intake\.documents"):
         await office.require_restorable(backup)
@@ -267,6 +269,11 @@ async def test_backup_before_the_upgrade_has_the_earlier_releases_format(office:
     [dump] = read_files(backup).values()
     assert len(dump) > len(UPLOAD_TIMES) * SCAN_BYTES
     assert await find_intact_day_files(BackupFolder(backup), "intake") == []
+
+
+async def test_backup_of_one_service_is_the_one_printed_file(office: Office) -> None:
+    result = run_reglament("backup", office.folder, "--service", "intake", REGLAMENT_HOME=office.postgres.home)
+    assert Path(result.stdout.strip()).stat().st_size > len(UPLOAD_TIMES) * SCAN_BYTES
 
 
 async def test_progress_counts_the_megabytes_of_documents(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
