@@ -73,6 +73,7 @@ def format_report(report: dict[str, ServicePreparation]) -> str:
             lines.append(f"{service}: the start will build {', '.join(models['at_start'])}, after its migrations")
     if any(models["prepared"] for models in report.values()):
         hours = PREPARATION_LIFETIME // timedelta(hours=1)
+        lines.append("A changed journal, list of reviews or feed is built in the background after the start.")
         lines.append(f"Upgrade soon. The prepared tables are deleted {hours} hours after their build began.")
     return "\n".join(lines) or "No read model needs to be prepared."
 

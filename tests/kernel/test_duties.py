@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Sequence
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -72,3 +73,10 @@ async def test_silent_worker_loses_its_duty(workers: list[EventStore], monkeypat
             monkeypatch.setattr(first, "_update_locks", lambda _: asyncio.Event().wait())
             async with run_in_background(second.run()):
                 await wait_for_main_duty(workers[1])
+
+
+async def test_worker_without_its_connection_says_why(store: EventStore, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(worker_duties.connections, "connect", AsyncMock(side_effect=ConnectionRefusedError))
+    duties = worker_duties.WorkerDuties(store.service, store.dsn)
+    async with run_in_background(duties.run()):
+        await eventually(lambda: asyncio.sleep(0, duties.failure == "ConnectionRefusedError"))

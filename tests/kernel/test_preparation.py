@@ -3,13 +3,14 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime
+from unittest.mock import AsyncMock, patch
 from uuid import UUID
 
 import pytest
 
 from shared.calendar.amendments import Amendment, Amendments, assume_amendments
 from shared.kernel.migrate import INVALIDATE_READ_MODELS_SQL
-from shared.kernel.projections.preparation import adopt_prepared_read_models, prepare_read_models
+from shared.kernel.projections.preparation import adopt_prepared_read_models, is_catching_up, prepare_read_models
 from shared.kernel.projections.projection import Projection, Projector
 from shared.kernel.projections.rebuild import is_read_model_built, rebuild_read_model
 from shared.kernel.store.event_store import EventRow, EventStore
@@ -60,6 +61,18 @@ async def test_start_computes_only_what_has_changed(store: EventStore, vault: Ke
     await record_loan_opened(store, vault, "zhumabaev")
     assert await adopt(store, vault)
     assert await read_renewals(store) == {"abai": 1, "auezov": 99, "zhumabaev": 0}
+
+
+async def test_start_after_an_interrupted_one_still_catches_up(store: EventStore, vault: KeyVault) -> None:
+    await prepare(store, vault)
+    await record_loan_renewed(store, vault, "abai")
+    failing = patch("shared.kernel.projections.preparation.run_projections", AsyncMock(side_effect=ConnectionError))
+    with failing, pytest.raises(ConnectionError):
+        await adopt(store, vault)
+    assert await is_catching_up(store)
+    assert await adopt(store, vault)
+    assert (await read_renewals(store))["abai"] == 1
+    assert not await is_catching_up(store)
 
 
 async def test_old_release_may_restart_and_rebuild(store: EventStore, vault: KeyVault) -> None:

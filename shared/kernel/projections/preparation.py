@@ -34,6 +34,7 @@ from shared.telemetry.log import log
 PREPARATION_MIGRATION = KERNEL_MIGRATIONS_DIR / "0012_prepared_read_models.sql"
 PREPARATION_LIFETIME = timedelta(hours=48)
 PREPARATION_LOCK = "preparation"
+CATCHING_UP_MARK = "catching up"
 TABLE_PREFIX = "prepared_"
 CATCH_UP_POLL_SECONDS = 0.05
 CREATE_TABLES_SQL = """create table views.preparation(
@@ -110,18 +111,30 @@ async def adopt_prepared_read_models(store: EventStore, projectors: Sequence[Pro
 
     A start that needs no new read model is not the upgrade, and leaves the preparation alone.
     """
-    if not await store.pool.fetchval(HAS_PREPARATION_SQL) or not await rebuild.list_outdated(projectors):
-        return
+    if await store.pool.fetchval(HAS_PREPARATION_SQL) and await rebuild.list_outdated(projectors):
+        await _swap_all_in(store, projectors)
+    if await is_catching_up(store):
+        built = [projector for projector in projectors if await rebuild.is_read_model_built(projector)]
+        with track_progress(f"Updating the prepared read models of {store.service}"):
+            for group in group_by_subject_kind(built):
+                await run_until_first_coroutine_ends(run_projections(group), _wait_until_caught_up(group))
+        await store.pool.execute(DELETE_FINGERPRINT_SQL, CATCHING_UP_MARK)
+
+
+async def is_catching_up(store: EventStore) -> bool:
+    """Return whether adopted tables still lack the events since their preparation. No process is ready until then."""
+    return bool(await rebuild.load_fingerprint(store, CATCHING_UP_MARK))
+
+
+async def _swap_all_in(store: EventStore, projectors: Sequence[Projector]) -> None:
     names = [projector.projection.name for projector in projectors]
     async with rebuild.lock_read_models(store, [PREPARATION_LOCK, *names]) as connection:
         adopted = [projector for projector in await rebuild.list_outdated(projectors) if await _is_prepared(projector)]
+        await connection.execute(rebuild.SAVE_PROJECTION_FINGERPRINT_SQL, CATCHING_UP_MARK, "yes")
         for projector in adopted:
             await _swap_in(connection, projector)
         await connection.execute(DISCARD_SQL)
     log("prepared-read-models-adopted", service=store.service, count=len(adopted))
-    with track_progress(f"Updating the prepared read models of {store.service}"):
-        for group in group_by_subject_kind(adopted):
-            await run_until_first_coroutine_ends(run_projections(group), _wait_until_caught_up(group))
 
 
 async def _is_prepared(projector: Projector) -> bool:

@@ -72,11 +72,12 @@ class Duty:
 
 
 class WorkerDuties:
-    """A process has every duty until `share` is called. `run` must then be running."""
+    """A process has every duty until `share` is called. `run` must then be running. `failure` says why it has no locks."""
 
     def __init__(self, service: str, dsn: str) -> None:
         self._service = service
         self._dsn = dsn
+        self.failure = ""
         self._is_shared = False
         self._main_subscriptions = frozenset[str]()
         self._duties: dict[str, Duty] = {}
@@ -110,8 +111,11 @@ class WorkerDuties:
         while True:
             try:
                 await self._keep_locks()
-            except CONNECTION_ERRORS:
+            except CONNECTION_ERRORS as error:
                 raise_if_cancelled()
+                if not self.failure:
+                    log("duties-lost", level=logging.WARNING, service=self._service, reason=type(error).__name__)
+                self.failure = type(error).__name__
             await asyncio.sleep(HEARTBEAT_SECONDS)
 
     async def _keep_locks(self) -> None:
@@ -122,12 +126,10 @@ class WorkerDuties:
             while True:
                 self._loops_changed.clear()
                 await self._update_locks(connection)
+                self.failure = ""
                 with suppress(TimeoutError):
                     async with asyncio.timeout(HEARTBEAT_SECONDS):
                         await self._loops_changed.wait()
-        except CONNECTION_ERRORS as error:
-            log("duties-lost", level=logging.WARNING, service=self._service, reason=type(error).__name__)
-            raise
         finally:
             connection.terminate()
             for duty in self._duties.values():
