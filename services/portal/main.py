@@ -65,7 +65,7 @@ from services.portal.text_cipher import TextCipher
 from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalRequestContext
 from services.portal.waiting import stop_waiting_indicator
 from shared.identity.source_address import SourceAddressMiddleware
-from shared.web.upload_memory import UploadMemory
+from shared.upload_memory import UploadMemory
 
 PAGE_PATHS_WITH_COMMAND_FORMS = (
     "/services/{act}/{procedure}",

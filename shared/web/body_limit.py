@@ -30,6 +30,7 @@ from shared.refusal import (
     ServiceOverloaded,
 )
 from shared.texts.languages import choose_locale
+from shared.upload_memory import MAX_WAIT_SECONDS, SMALL_BODY_BYTES, UploadMemory
 from shared.web.access import RoleGuard, find_token_error
 from shared.web.body_bounds import (
     MAX_NESTING_LEVELS,
@@ -40,7 +41,6 @@ from shared.web.body_bounds import (
 from shared.web.fastapi_internals import find_request_body, iter_dependencies
 from shared.web.field_errors import describe_refusal_as_field_error, translate_validation_errors
 from shared.web.problem import MAX_REPORTED_FIELD_ERRORS, build_problem_response
-from shared.web.upload_memory import MAX_WAIT_SECONDS, SMALL_BODY_BYTES, UploadMemory
 
 BYTES_PER_KILOBYTE = 1000
 BYTES_PER_MEGABYTE = 1_000_000

@@ -74,6 +74,7 @@ def test_frontend_imports_only_text_date_digest_and_drawing_helpers_from_shared(
         "shared.identity.digests",
         "shared.identity.server_token",
         "shared.identity.source_address",
+        "shared.upload_memory",
         "shared.telemetry.http_client",
         "shared.http_pool",
         "shared.socket_client",

@@ -4,8 +4,8 @@ import asyncio
 
 import pytest
 
-from shared.web import upload_memory
-from shared.web.upload_memory import UploadMemory
+from shared import upload_memory
+from shared.upload_memory import UploadMemory
 
 MEGABYTE = bytes(1_000_000)
 
