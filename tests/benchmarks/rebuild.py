@@ -124,7 +124,7 @@ async def measure(scale: RunOptions) -> Report:
         "Rebuilding, a prepared upgrade and verify",
         "The earlier release prepares nothing, so its upgrade costs a rebuild." if scale.beside else "",
         "`reglament run` until it serves, with every projection outdated, less an ordinary start. The CPU time includes "
-        "PostgreSQL, and the memory does not. The sides run once, at the same time.",
+        "PostgreSQL, and the memory does not. All sides run together, and a start varies by seconds.",
         metrics,
         [
             f"The {BACKUP_CASE_COUNT * factor:,} cases are the {BACKUP_CASE_COUNT} of a released backup, with copies of their "
