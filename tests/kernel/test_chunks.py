@@ -134,6 +134,21 @@ class TestSubscription:
             await eventually(lambda: is_caught_up(store, reactor.name))
         assert handled == ["b", "c"]
 
+    async def test_released_events_are_handled_in_chunks(self, store: EventStore, vault: KeyVault) -> None:
+        held = []
+
+        async def begin_work() -> UnitOfWork:
+            return begin_loan_work(store, vault)
+
+        async def react(work: UnitOfWork, row: EventRow) -> None:
+            await renew_loan(work, row.subject)
+            held.append(sum(name.startswith("loan:") for name in work.list_loaded_names()))
+
+        await open_loans(store, vault)
+        rows = await store.read_integration_events_for_subjects(TITLES)
+        await EventHandlerRunner("archive-reactions", store, begin_work, {rows[0].type: react}).handle_events(rows)
+        assert held == [1, 2, 1, 2, 1]
+
     async def test_ignored_event_only_moves_the_checkpoint(self, store: EventStore, vault: KeyVault) -> None:
         projector = build_projector(store, vault, replace(LOANS, ignores=lambda row: row.type == "LoanRenewed"))
         await open_loans(store, vault)

@@ -273,7 +273,7 @@ async def test_backup_before_the_upgrade_has_the_earlier_releases_format(office:
 
 async def test_backup_of_one_service_is_the_one_printed_file(office: Office) -> None:
     result = run_reglament("backup", office.folder, "--service", "intake", REGLAMENT_HOME=office.postgres.home)
-    assert Path(result.stdout.strip()).stat().st_size > len(UPLOAD_TIMES) * SCAN_BYTES
+    assert len(read_files(office.folder)[Path(result.stdout.strip())]) > len(UPLOAD_TIMES) * SCAN_BYTES
 
 
 async def test_progress_counts_the_megabytes_of_documents(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -320,7 +320,7 @@ class UnitOfWork:
 
     def begin_rehearsal(self) -> "UnitOfWork":
         """Return a unit of work for trying a handler. It sees what this one has saved, and must not be committed."""
-        changed = {row.stream for row in self.pending_rows}
+        changed = {row.stream for row in chain(self._rows_before_rehearsal, self.pending_rows)}
         return UnitOfWork(
             self.store,
             self.service,

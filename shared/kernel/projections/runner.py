@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.commands import cache as cache_module
+from shared.kernel.commands.chunks import split_into_chunks
 from shared.kernel.projections.fold import JsonRows
 from shared.kernel.projections.projection import (
     INSERT_ROWS_SQL,
@@ -203,30 +204,28 @@ async def _compute_rows_per_projection(
 
     If the computation fails for a subject, its old rows stay, unless they hold the data of an erased person.
     """
-    if not projectors:
-        return []
-    stored_events = await projectors[0].load_events(set().union(*subjects_by_projection.values()))
-    cache_application_numbers_from_events(row for rows in stored_events.values() for row in rows)
-    events_per_projector = [
-        p.keep_event_groups_relevant_to_projection(
-            {s: stored_events[s] for s in subjects_by_projection[p.projection.name] if s in stored_events}
-        )
-        for p in projectors
-    ]
-    contexts = await load_projection_contexts(projectors, events_per_projector)
-    changes = list[_ReadModelChange]()
-    for projector, events_by_subject in zip(projectors, events_per_projector, strict=True):
-        name = projector.projection.name
-        json_rows, holds = await projector.compute_read_model_rows(
-            ProjectionInput(events_by_subject, contexts[projector.projection.prepare])
-        )
-        folded_subjects = subjects_by_projection[name] - {h.subject for h in holds}
-        changes.append(
-            _ReadModelChange(
-                name, sorted(folded_subjects | erased_by_projection[name]), json_rows, sorted(folded_subjects), holds
+    changes = {p.projection.name: _ReadModelChange(p.projection.name, [], [], [], []) for p in projectors}
+    # One event, such as a late edition, can release any number of held subjects.
+    for chunk in split_into_chunks(sorted(set[str]().union(*subjects_by_projection.values()))):
+        stored_events = await projectors[0].load_events(chunk)
+        cache_application_numbers_from_events(row for rows in stored_events.values() for row in rows)
+        events_per_projector = [
+            p.keep_event_groups_relevant_to_projection(
+                {s: rows for s, rows in stored_events.items() if s in subjects_by_projection[p.projection.name]}
             )
-        )
-    return changes
+            for p in projectors
+        ]
+        contexts = await load_projection_contexts(projectors, events_per_projector)
+        for projector, events_by_subject in zip(projectors, events_per_projector, strict=True):
+            json_rows, holds = await projector.compute_read_model_rows(
+                ProjectionInput(events_by_subject, contexts[projector.projection.prepare])
+            )
+            changes[projector.projection.name].json_rows.extend(json_rows)
+            changes[projector.projection.name].holds.extend(holds)
+    for name, change in changes.items():
+        change.folded_subjects.extend(sorted(subjects_by_projection[name] - {h.subject for h in change.holds}))
+        change.deleted_subjects.extend(sorted(erased_by_projection[name].union(change.folded_subjects)))
+    return list(changes.values())
 
 
 async def _commit_read_model_changes(

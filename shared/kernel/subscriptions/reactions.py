@@ -6,12 +6,13 @@ about the same subject, such as an application.
 """
 
 import json
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
 from uuid import UUID
 
+from shared.kernel.commands import chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.store.event_store import (
@@ -160,9 +161,8 @@ class EventHandlerRunner:
         failures: dict[UUID, EventHoldBackRequest | None],
     ) -> _EventHandlerBatchOutcome:
         outcome, blocked = _EventHandlerBatchOutcome(await self.begin_work()), set(dead_subjects)
-        await outcome.work.prefetch_events({row.subject for row in pending_rows if row.subject} - blocked)
         batch_time = outcome.work.now
-        for row in pending_rows:
+        async for row in _iter_with_loaded_subjects(outcome.work, pending_rows, blocked):
             subject, outcome.work.now = row.subject or "", self.choose_time(batch_time, row.data)
             if subject in blocked:
                 if row.global_position not in held_positions:
@@ -215,3 +215,19 @@ class EventHandlerRunner:
         await held_events.save_held_back_events(connection, self.name, outcome.holds)
         if outcome.released and not await held_events.release_held_back_events(connection, self.name, outcome.released):
             raise CheckpointMovedByAnotherWorker
+
+
+async def _iter_with_loaded_subjects(
+    work: UnitOfWork, rows: Sequence[EventRow], blocked: set[str]
+) -> AsyncIterator[EventRow]:
+    """New events come in parts, but one of them can release any number of held ones."""
+    subjects = {row.subject for row in rows if row.subject} - blocked
+    if len(subjects) <= chunks.MAX_CASES_IN_MEMORY:
+        await work.prefetch_events(subjects)
+        for row in rows:
+            yield row
+        return
+    async for chunk in chunks.iter_releasing_chunks(work, rows):
+        await work.prefetch_events({row.subject for row in chunk if row.subject} - blocked)
+        for row in chunk:
+            yield row

@@ -17,6 +17,7 @@ from services.commission.benefits.recipient_list.refusals import RecipientListNo
 from services.commission.benefits.recipient_list.shares import CHANGED_SHARES_SQL, load_recipient_list_payment
 from shared.case.case import Case
 from shared.contracts.people import PeopleGranted, PeopleListed, PeopleProposed, part_of
+from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 RECIPIENT_BATCH_EVENTS_SQL = (
@@ -82,8 +83,9 @@ async def _find_reasons_not_to_pay(
     """Only people whose share has changed have a stored entitlement. The list's own payment has the ordinal 0."""
     rows = await work.store.pool.fetch(CHANGED_SHARES_SQL, subjects)
     streams = {row["person"]: Entitlement.create_id(UUID(row["key"])) for row in rows if row["person"] in people}
-    await work.prefetch_events((), streams.values())
-    return {
-        person: await find_reason_not_to_pay(work, await work.load_aggregate(Entitlement, stream), 0)
-        for person, stream in streams.items()
-    }
+    reasons = {}
+    async for chunk in iter_releasing_chunks(work, list(streams.items())):
+        await work.prefetch_events((), [stream for _, stream in chunk])
+        for person, stream in chunk:
+            reasons[person] = await find_reason_not_to_pay(work, await work.load_aggregate(Entitlement, stream), 0)
+    return reasons

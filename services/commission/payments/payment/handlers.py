@@ -6,6 +6,7 @@ payments were stopped.
 
 from collections.abc import AsyncIterator, Sequence
 from datetime import date
+from itertools import islice
 from uuid import UUID, uuid4
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
@@ -125,11 +126,9 @@ async def _iter_due_payments(
     """
     planned: dict[UUID, PayoutSums] = {}
     first_bar = None
-    seen = 0
-    while (wanted := limit - len(planned)) > 0:
-        page = await projections.query_entitlements_in_category(work.store, provider, today, "payable", wanted, seen)
-        seen += len(page)
-        keys = [key for key in page if key not in planned]  # A new grant shifts the pages.
+    # One query, because pages would shift while the read model takes in the previous list.
+    due = iter(await projections.query_entitlements_in_category(work.store, provider, today, "payable", limit=None))
+    while keys := list(islice(due, limit - len(planned))):
         async for case, entitlement in iter_entitlements_with_cases(work, keys):
             try:
                 payment = await _plan_line(work, acting, case, entitlement, today, list(planned.values()))
@@ -144,8 +143,6 @@ async def _iter_due_payments(
             if payment:
                 planned[entitlement.key] = payment.copy_sums()
                 yield payment
-        if len(page) < wanted:
-            break
     if first_bar and not planned:
         raise first_bar
 

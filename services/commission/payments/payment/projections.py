@@ -241,7 +241,7 @@ async def query_payment_totals(store: EventStore, provider: str, today: date) ->
 
 
 async def query_entitlements_in_category(
-    store: EventStore, provider: str, today: date, category: EntitlementCategory, limit: int, skip: int = 0
+    store: EventStore, provider: str, today: date, category: EntitlementCategory, limit: int | None, skip: int = 0
 ) -> dict[UUID, PaymentConditions]:
     """Return one page of the provider's entitlements in a category, such as due or stopped, by key.
 
