@@ -17,6 +17,7 @@ from services.commission.payments.journal.sources import Sources, find_touched_s
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.commands.cache import BYPASS_CACHE
+from shared.kernel.commands.chunks import split_into_chunks
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.node import ServiceNode
 from shared.kernel.postgres.pool import DbConnection
@@ -108,14 +109,16 @@ class Journal:
 
     async def _post(self, batch: SubscriptionBatch, subjects: Collection[str]) -> None:
         """Raises CheckpointMovedByAnotherWorker."""
-        write = None
-        if subjects:
-            sources = await load_sources(self.node, self.store.pool, subjects)
-            if await self._are_stored_entries_right(batch, subjects):
+        posted = Folded([], [], [])
+        for chunk in split_into_chunks(sorted(subjects)):
+            sources = await load_sources(self.node, self.store.pool, chunk)
+            if await self._are_stored_entries_right(batch, chunk):
                 sources = replace(sources, posted_until=batch.after)
-            folded = await fold_subjects(sources, subjects)
-            holds = [await self._keep_totals_if_erased(sources, hold) for hold in folded.holds]
-            write = partial(_write, batch, folded._replace(holds=holds))
+            folded = await fold_subjects(sources, chunk)
+            posted.subjects.extend(folded.subjects)
+            posted.json_rows.extend(folded.json_rows)
+            posted.holds.extend([await self._keep_totals_if_erased(sources, hold) for hold in folded.holds])
+        write = partial(_write, batch, posted) if subjects else None
         await commit_handler_results_and_checkpoint(self.store, batch, write, writes_events=False)
 
     async def _are_stored_entries_right(self, batch: SubscriptionBatch, subjects: Collection[str]) -> bool:
