@@ -5,6 +5,7 @@ import ast
 from tests.architecture.sources import list_sources
 
 RUN_COMMANDS_WITHOUT_GUARD = {
+    "services.commission.payments.grants.api": "it leaves out an order in the executor's own case itself",
     "services.commission.benefits.entitlement.indexation": "the system indexes benefits at its start; no official acts",
     "services.commission.decisions.review.api": "the system indexes all benefits alike; the head chooses no case",
     "shared.web.command_request": "it applies the guard",

@@ -3,6 +3,7 @@
 from functools import partial
 from io import BytesIO
 from unittest.mock import AsyncMock
+from uuid import UUID
 
 import pytest
 from openpyxl import load_workbook
@@ -48,6 +49,10 @@ async def test_order_is_paid_by_the_accountant_or_the_treasury(
         response = await office.send(office.tokens["official"], method, path)
         return len(list(load_workbook(BytesIO(response.content)).active.values)) - 1
 
+    with monkeypatch.context() as as_party:
+        parties = "shared.case.people.parties.get_applicant_and_representative_accounts"
+        as_party.setattr(parties, lambda _: {UUID(office.accounts["official"])})
+        assert await count_rows("POST") == 0
     assert await count_rows(first_method) == accountant_pays
     order = await office.find("treasury", build_contract_order_path(grant.player.world.cases["A"].id))
     assert len(order["items"]) == (not accountant_pays)

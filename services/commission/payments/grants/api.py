@@ -17,7 +17,9 @@ from services.commission.payments.grants import queries, workbooks
 from services.commission.payments.grants.projections import CALL_APPLICATIONS_PROJECTION
 from services.commission.payments.grants.schemas import CallGrantsResponse, GrantStage, OtherStage
 from services.commission.payments.order.takers import take_order
+from shared.case.people.parties import require_caller_not_party_to_case
 from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part
+from shared.case.refusals import OfficialIsPartyToCase
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -27,7 +29,7 @@ from shared.texts.languages import Language
 from shared.web.access import allow_roles
 from shared.web.command_execution import build_event_actor, get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
-from shared.web.commands import FilterText
+from shared.web.commands import ActorContext, FilterText
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
@@ -119,7 +121,7 @@ async def give_orders_to_accountant(
     caller.require_service_provider_role(Role.EXECUTOR, provider=provider)
     work.actor = build_event_actor(caller, Role.EXECUTOR, provider=provider)
     orders = await queries.list_orders_to_pay(work, call)
-    taken = [one for one in orders if await _take_for_accountant(request, work, one)]
+    taken = [one for one in orders if await _take_for_accountant(request, work, caller, one)]
     return await _serve_orders(request, caller, taken, language)
 
 
@@ -131,7 +133,13 @@ async def _serve_orders(
     return _serve_workbook(content, "orders-to-pay.xlsx")
 
 
-async def _take_for_accountant(request: Request, work: UnitOfWork, one: queries.OrderToPay) -> bool:
+async def _take_for_accountant(request: Request, work: UnitOfWork, caller: Caller, one: queries.OrderToPay) -> bool:
+    """An order in the executor's own case is left for a colleague."""
+    try:
+        identity = ActorContext(caller, secret=request.app.state.secret).identity
+        await require_caller_not_party_to_case(work, identity, one.money.case)
+    except OfficialIsPartyToCase:
+        return False
     take = partial(take_order, application=one.money.case.application, number=one.order.number, taker="accountant")
     return (await get_service_node(request).execute_command(take, work.actor)).result == "accountant"
 
