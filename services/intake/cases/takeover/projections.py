@@ -3,9 +3,10 @@
 from collections.abc import Sequence
 from uuid import UUID
 
+from services.intake.offices.search.context import load_register_projection_context
 from shared.case.case import Case
 from shared.case.money.recalculations import list_recalculations
-from shared.case.projections import ProjectionContext, load_projection_context
+from shared.case.projections import ProjectionContext
 from shared.contracts.intake import AnyRegistered, RegistrationCorrected
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.contracts.topics import BY_TYPE
@@ -42,7 +43,7 @@ HOUSEHOLDS_PROJECTION = Projection(
     "households",
     CREATE_TABLE_SQL,
     may_change_household,
-    load_projection_context,
+    load_register_projection_context,
     build_household_rows,
     person_column="person",
     fold_version=2,
