@@ -47,6 +47,7 @@ UNLISTED_COMMANDS = {
     r"intake/v1/calendars/{name}/amendments": "the calendar has its own page, with a preview",
     r"intake/v1/providers/{provider}/policies/{name}": "policies are switched on their own page",
     r"intake/v1/providers/{provider}/(imports|spendings).*": "an import of old work has its own page",
+    r"commission/v1/calls/.*/orders-to-pay": "it answers with a file, and the table of a call's grants has its button",
     r"commission/v1/sittings/{sitting}/results.*": "the sitting's page has a table for it",
     r"commission/v1/sittings/{sitting}/points": "the ranking's page has a table for points from paper",
     r"\w+/v1/papers/(checks|codes/\w+)": "documents are verified on their own public page",

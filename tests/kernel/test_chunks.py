@@ -134,7 +134,12 @@ class TestSubscription:
             await eventually(lambda: is_caught_up(store, reactor.name))
         assert handled == ["b", "c"]
 
-    async def test_released_events_are_handled_in_chunks(self, store: EventStore, vault: KeyVault) -> None:
+    async def test_released_events_are_handled_in_chunks(
+        self, store: EventStore, vault: KeyVault, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        monkeypatch.setattr(
+            "shared.kernel.store.prefetch.MAX_ENTRIES_PER_PREFETCH_HINT", 0
+        )  # Long work leaves no hint.
         held = []
 
         async def begin_work() -> UnitOfWork:

@@ -234,7 +234,7 @@ async def test_work_goes_on_during_the_dumps_and_stays_out_of_them(
 
 
 def test_interrupted_backup_says_so(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    async def interrupt(*_: object) -> None:
+    async def interrupt(*_: object, **__: object) -> None:
         raise KeyboardInterrupt
 
     monkeypatch.setattr("reglament.foreground.stop_on_sigterm", lambda: None)

@@ -264,7 +264,8 @@ async def test_call_runs_from_its_set_up_to_a_repayment(tmp_path: Path, count: i
         assert len(department.shown) <= 25, department.shown
         await review_reports(department, *winners[:2])
 
-        rows = await read_workbook(await department.open("head", "/grants"), "All applications")
+        page = await department.open("head", "/grants")
+        rows = read_workbook(await page.download(text="All applications"))
         assert [row["Stage"] for row in rows] == ["Closed", "Owed", *["To report"] * (count - 2), "No grant"]
         columns = (
             "Project",

@@ -61,6 +61,7 @@ NOT_ADDRESSED_TO_A_CASE = {
     r"intake/v1/procedures/.*/estimates": "an estimate belongs to no case, and changes nothing",
     r"intake/v1/incomplete-packages(/searches)?": "a package that is turned away starts no case",
     r"intake/v1/applications": "TestAtTheCounter",
+    r"commission/v1/calls/.*/orders-to-pay": "test_order_is_paid_by_the_accountant_or_the_treasury",
     r"commission/v1/sittings.*": "TestAtASitting",
     r"commission/v1/(payments|confirmations)/.*": "they are sent one by one, by a relative and by a listed person",
 }
