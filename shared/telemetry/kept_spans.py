@@ -3,7 +3,6 @@
 import asyncio
 import os
 from collections import deque
-from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -91,7 +90,8 @@ class SpanBuffer:
 
 def _keep(span: "ReadableSpan") -> KeptSpan:
     context, parent = span.context, span.parent
-    get: Callable[[str], Any] = dict(span.attributes or {}).get
+    attributes: Any = span.attributes
+    get = attributes.copy().get  # the SDK's own mapping is slow
     return KeptSpan(
         f"{context.trace_id:032x}",
         f"{context.span_id:016x}",

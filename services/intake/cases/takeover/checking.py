@@ -35,6 +35,7 @@ from shared.refusal import Refused
 from shared.texts.pasted_numbers import find_unbroken_iins
 
 UNASSIGNED_ID = UUID(int=0)
+HAS_SPENDINGS_SQL = "select exists(select from events where stream > 'spending:' and stream < 'spending;')"
 
 
 @dataclass
@@ -79,6 +80,7 @@ class RowChecker:
     origin: ImportOrigin
     importer: str | None = None
     is_table: bool = False
+    _has_spendings: bool = False
     _entered_amounts: dict[str, OperatorEnteredReferenceAmounts] = field(default_factory=dict)
     _rows_by_key: dict[str, int] = field(default_factory=dict)
     _claims_by_holder: defaultdict[str, list[tuple[int, Claim]]] = field(default_factory=lambda: defaultdict(list))
@@ -93,6 +95,7 @@ class RowChecker:
                 yield checked
 
     async def check_batch(self, batch: Sequence[KeyedRow]) -> list[CheckedRow]:
+        self._has_spendings = await self.work.store.pool.fetchval(HAS_SPENDINGS_SQL)
         await self._prefetch(batch)
         checked = []
         for keyed in batch:
@@ -102,7 +105,8 @@ class RowChecker:
 
     async def _prefetch(self, batch: Sequence[KeyedRow]) -> None:
         accounts = [Account.create_id(keyed.holders[0]) for keyed in batch if keyed.holders]
-        keys = [key for keyed in batch for key in (*keyed.keys, *keyed.keys_as_spending)]
+        keys = [key for keyed in batch for key in keyed.keys]
+        keys += (key for keyed in batch if self._has_spendings for key in keyed.keys_as_spending)
         await self.work.prefetch_events((), [*accounts, *map(RowKey.create_id, keys)])
         known = [await self.work.find_aggregate(Account, stream) for stream in accounts]
         await self.work.prefetch_events(str(one) for account in known if account for one in account.applications)
@@ -129,7 +133,7 @@ class RowChecker:
         return takeover is not None and takeover.source != self.origin.id
 
     async def _has_other_spending(self, keys: Iterable[str]) -> bool:
-        for key in keys:
+        for key in keys if self._has_spendings else ():
             if taken := await self._find_live_key(key, "spending"):
                 spending = await self.work.load_aggregate(Spending, Spending.create_id(taken.record))
                 if spending.spent.source != self.origin.id:
