@@ -6,12 +6,13 @@ from importlib import import_module
 from inspect import cleandoc
 
 from deploy.manual.reference.markup import escape_text
+from shared.contracts.topics import SERVICES
 from shared.refusal import Refused
 from shared.texts.texts import load_problem_texts
 from shared.web.retired_errors import RETIRED_CODES
 
 MODULES_THAT_IMPORT_ALL_REFUSALS = (
-    "reglament.service_apps",
+    *(f"services.{service}.main" for service in SERVICES),
     "reglament.demo.playback",
     "reglament.demo.filling.runner",
 )
