@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from uuid import UUID
 
-from services.intake.offices.search.context import load_register_projection_context
+from services.intake.cases.projection_context import load_register_projection_context
 from shared.case.case import Case
 from shared.case.money.recalculations import list_recalculations
 from shared.case.projections import ProjectionContext

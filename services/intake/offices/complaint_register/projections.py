@@ -10,6 +10,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime
 
+from services.intake.cases.projection_context import RegisterProjectionContext, load_register_projection_context
 from services.intake.offices.complaint_register.commands import ComplaintRegisterParameters, ComplaintRegisterState
 from services.intake.offices.register.filters import (
     PeriodAndServiceFilters,
@@ -24,7 +25,6 @@ from services.intake.offices.register.projections import (
     PageOfRegisterRows,
     add_search_condition,
 )
-from services.intake.offices.search.context import RegisterProjectionContext, load_register_projection_context
 from services.intake.offices.search.projections import SearchCondition
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case

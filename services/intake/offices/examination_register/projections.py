@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 from uuid import UUID
 
+from services.intake.cases.projection_context import load_register_projection_context
 from services.intake.offices.examination_register.commands import ExaminationFilters
 from services.intake.offices.register.filters import (
     RegisterSqlCondition,
@@ -15,7 +16,6 @@ from services.intake.offices.register.filters import (
     format_case_is_overdue_sql,
 )
 from services.intake.offices.register.rows import build_name_sort_key
-from services.intake.offices.search.context import load_register_projection_context
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.annulment import is_left_out_of_register
 from shared.case.case import Case

@@ -10,6 +10,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime
 
+from services.intake.cases.projection_context import load_register_projection_context
 from services.intake.offices.register.commands import RegisterSort
 from services.intake.offices.register.filters import (
     RegisterFilters,
@@ -24,7 +25,6 @@ from services.intake.offices.register.totals.projections import (
     can_totals_count_late_cases,
     format_totals_sql,
 )
-from services.intake.offices.search.context import load_register_projection_context
 from services.intake.offices.search.projections import WORDS_MATCH_SQL, SearchCondition
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.projections import is_case_event

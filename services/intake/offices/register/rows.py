@@ -8,9 +8,9 @@ from collections.abc import Sequence
 from datetime import date, datetime
 from typing import Any
 
+from services.intake.cases.projection_context import RegisterProjectionContext
 from services.intake.offices.register.filters import RegisterOutcome
 from services.intake.offices.register.holders import list_holder_keys
-from services.intake.offices.search.context import RegisterProjectionContext
 from services.intake.offices.search.projections import list_open_steps_by_deadline, list_search_words
 from shared.calendar.calendar import Calendar
 from shared.calendar.explanation import list_dates_in_inclusive_range

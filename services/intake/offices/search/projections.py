@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import NamedTuple
 
-from services.intake.offices.search.context import load_register_projection_context
+from services.intake.cases.projection_context import load_register_projection_context
 from services.intake.offices.search.normalization import (
     extract_search_words,
     extract_words_for_search_index,
