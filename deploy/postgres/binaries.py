@@ -40,18 +40,19 @@ def find_system_clients(min_version: int) -> Path | None:
     return None
 
 
-def build_client_command(program: Path, dsn: str) -> tuple[list[str], dict[str, str]]:
+def build_client_command(program: Path, dsn: str, tunnel: str | None = None) -> tuple[list[str], dict[str, str]]:
     """Return the command line and environment that connect a PostgreSQL client program to this database.
 
-    The password goes in the environment, because all users can see arguments.
+    The password goes in the environment, because all users can see arguments. `tunnel` is the folder of an open `TlsTunnel`.
     """
     url = urlsplit(dsn)
     query = {name: values[0] for name, values in parse_qs(url.query).items()}
+    host = tunnel or query["host"]
     connection_variables = {
-        "PGHOST": query["host"].removeprefix("[").removesuffix("]"),  # only asyncpg wants brackets around IPv6
+        "PGHOST": host.removeprefix("[").removesuffix("]"),  # only asyncpg wants brackets around IPv6
         "PGPORT": query.get("port", "5432"),
         "PGUSER": unquote(url.username or ""),
         "PGPASSWORD": unquote(url.password or ""),
     }
-    inherited = CLEAN_ENVIRONMENT if query["host"].startswith("/") else os.environ
+    inherited = CLEAN_ENVIRONMENT if host.startswith("/") else os.environ
     return [str(program), f"--dbname={unquote(url.path[1:])}"], {**inherited, **connection_variables}

@@ -1,13 +1,13 @@
 """Choose and run PostgreSQL's client programs for a backup or a restore.
 
-The bundled programs have no TLS, and pg_dump refuses a server that is newer than itself.
+The bundled programs need a tunnel for TLS, and pg_dump refuses a server that is newer than itself.
 """
 
 import asyncio
-import os
 import subprocess
 import sys
 from collections.abc import Callable
+from contextlib import nullcontext
 from dataclasses import dataclass
 from pathlib import Path
 from subprocess import DEVNULL, PIPE
@@ -18,14 +18,16 @@ from deploy.postgres.binaries import BUNDLED_VERSION, build_client_command, find
 from deploy.postgres.provision import PostgresCluster
 from deploy.postgres.requirements import CONNECTION_ERRORS
 from deploy.postgres.session import open_session
+from deploy.postgres.tls_tunnel import TlsTunnel
 from deploy.requirements import ServerRequirement
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
 
-SELECT_CONNECTION_SQL = """select current_setting('server_version_num')::int / 10000, inet_client_addr() is not null, ssl
-  from pg_stat_ssl where pid = pg_backend_pid()"""
-TLS_ONLY_MODES = ("require", "verify-ca", "verify-full")
-INSTALL_ADVICE = "install PostgreSQL's own pg_dump, pg_restore and psql, version {version} or later"
+SELECT_CONNECTION_SQL = "select current_setting('server_version_num')::int / 10000, inet_client_addr() is not null"
+OLD_PROGRAMS_WARNING = (
+    "the bundled programs are older than the server;"
+    " install PostgreSQL's own pg_dump, pg_restore and psql, version {version} or later"
+)
 PSQL_OPTIONS = ("--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", f"--command={DISABLE_TIMEOUTS_SQL}")
 PipeHandler = Callable[[IO[bytes]], None]
 
@@ -36,23 +38,20 @@ class PostgresTools:
 
     cluster: PostgresCluster
     folder: Path
+    tunnel: TlsTunnel | None = None
     warning: str = ""
 
     @classmethod
     async def choose(cls, cluster: PostgresCluster) -> Self:
-        """Prefer the system's programs for a server on the network. Raises BackupOrRestoreError if PGSSLMODE needs them."""
+        """Prefer the system's programs for a server on the network. Either way, TLS is used wherever the services use it."""
         async with open_session(cluster.build_database_dsn("postgres")) as admin:
-            [(version, is_on_network, has_tls)] = await admin.fetch(SELECT_CONNECTION_SQL)
+            [(version, is_on_network)] = await admin.fetch(SELECT_CONNECTION_SQL)
+            tunnel = TlsTunnel.like(admin)
         is_newer = version > BUNDLED_VERSION
         if (is_on_network or is_newer) and (system := find_system_clients(version)):
             return cls(cluster, system)
-        advice = INSTALL_ADVICE.format(version=version)
-        if is_on_network and os.environ.get("PGSSLMODE") in TLS_ONLY_MODES:
-            raise BackupOrRestoreError(f"the bundled programs cannot use TLS; {advice}")
-        bundled = find_postgres_binary("pg_dump").parent
-        if has_tls:
-            return cls(cluster, bundled, f"the bundled programs send the key vault without TLS; {advice}")
-        return cls(cluster, bundled, f"the bundled programs are older than the server; {advice}" if is_newer else "")
+        warning = OLD_PROGRAMS_WARNING.format(version=version) if is_newer else ""
+        return cls(cluster, find_postgres_binary("pg_dump").parent, tunnel, warning)
 
     @classmethod
     async def choose_and_warn(cls, cluster: PostgresCluster) -> Self:
@@ -73,8 +72,9 @@ class PostgresTools:
 
         `write_input` is called with the program's standard input, and `read_output` with its standard output.
         """
-        command, environment = build_client_command(self.folder / program, self.cluster.build_database_dsn(database))
-        with TemporaryFile() as messages:
+        dsn = self.cluster.build_database_dsn(database)
+        with self.tunnel.open() if self.tunnel else nullcontext() as tunnel, TemporaryFile() as messages:
+            command, environment = build_client_command(self.folder / program, dsn, tunnel)
             process = subprocess.Popen(
                 [*command, *arguments],
                 env=environment,

@@ -73,6 +73,11 @@ class Site:
         variables = self.stack.variables | {"PGSSLMODE": "prefer"}
         await replace(self.stack, variables=variables).run_cli(*map(str, command))
 
+    async def run_with_bundled_programs(self, *command: str | Path) -> None:
+        """As in the Docker image, unless this machine has a system package of PostgreSQL."""
+        variables = self.stack.variables | {"PATH": os.environ["PATH"]}
+        await replace(self.stack, variables=variables).run_cli(*map(str, command))
+
 
 @pytest.fixture
 async def site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Site]:
@@ -151,7 +156,7 @@ async def restore(site: Site, backup: Path, key: Path) -> None:
     site.stack.home.rename(site.folder / "old-home")
     for database in map(get_database_name, DATABASES):
         await site.postgres.primary.query(f"alter database {database} rename to old_{database}")
-    await site.run_with_default_tls("restore", backup, "--key", key)
+    await site.run_with_bundled_programs("restore", backup, "--key", key)
     await site.start()
 
 
@@ -177,7 +182,7 @@ async def test_prescribed_set_up_loses_nothing_within_its_memory_limits(site: Si
         await watched.require_live_updates()
         await page.close()
 
-        await asyncio.gather(site.run_with_default_tls(*nightly_backup), watched.finish())
+        await asyncio.gather(site.run_with_bundled_programs(*nightly_backup), watched.finish())
         await run.workload.finish()
         await run.wait_until_idle()
         assert {area: lines for area, lines in (await run.find_damage()).items() if lines} == {}
