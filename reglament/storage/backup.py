@@ -30,7 +30,7 @@ from reglament.storage.backup_encryption import (
     parse_public_keys,
     write_backup_file,
 )
-from reglament.storage.day_files import DAY_FILE_PATTERN, flush_to_disk, list_document_paths
+from reglament.storage.day_files import DAY_FILE_PATTERN, RESTORE_GUARD_TABLE, flush_to_disk, list_document_paths
 from reglament.storage.document_backup import IS_MIGRATED_FOR_DAY_FILES_SQL, DatabaseSnapshot, DocumentBackup
 from reglament.storage.external_postgres import find_external_postgres, require_no_foreign_databases
 from reglament.storage.home import SECRET_LENGTH_BYTES, parse_demo_flag, read_demo_flag
@@ -273,7 +273,7 @@ async def _save_snapshot(tools: PostgresTools, snapshot: DatabaseSnapshot, docum
     """
     options = [f"--snapshot={snapshot.id}"]
     if has_day_files := documents.uses_day_files and await snapshot.connection.fetchval(IS_MIGRATED_FOR_DAY_FILES_SQL):
-        options.append("--exclude-table-data=public.documents")
+        options += ("--exclude-table-data=public.documents", f"--exclude-table={RESTORE_GUARD_TABLE}")
     dump = _dump_database(tools, snapshot.name, documents.staging, documents.public_keys, *options)
     if has_day_files:
         await documents.save(snapshot)

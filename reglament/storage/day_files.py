@@ -21,6 +21,8 @@ DAY_FILE_PATTERN = re.compile(
     r"(?P<label>[a-z]+\.\d{4}-\d\d-\d\d\.[0-9a-f]{32})\.(?P<size>\d+)-(?P<crc>[0-9a-f]{8})\.copy(\.age)?"
 )
 UNFINISHED_DAY_FILE = "day.new"
+RESTORE_GUARD_TABLE = "public.restore_with_reglament_1_2_or_later"
+"""A dump with day files cannot be loaded until this table exists."""
 DAY_LIST_SUFFIX = ".documents"
 """The file with this suffix, beside a service's dump, lists the labels of its day files."""
 READ_BYTES = 2**18

@@ -7,9 +7,17 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from pathlib import Path
 
+from deploy.postgres.provision import get_owner_role
+from deploy.postgres.session import open_session
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
-from reglament.storage.day_files import BYTES_PER_MEGABYTE, DAY_LIST_SUFFIX, DayFile, list_day_files
+from reglament.storage.day_files import (
+    BYTES_PER_MEGABYTE,
+    DAY_LIST_SUFFIX,
+    RESTORE_GUARD_TABLE,
+    DayFile,
+    list_day_files,
+)
 from reglament.storage.postgres_tools import PSQL_OPTIONS, PostgresTools
 from shared.progress import track_progress
 
@@ -48,6 +56,13 @@ async def find_intact_day_files(backup: BackupFolder, service: str) -> list[DayF
     return list(intact.values())
 
 
+async def lift_restore_guard(backup: BackupFolder, service: str, tools: PostgresTools, database: str) -> None:
+    """Let an empty database accept the service's dump. The caller must then load the day files."""
+    if _has_day_files(backup, service):
+        async with open_session(tools.cluster.build_database_dsn(database, get_owner_role(service))) as owner:
+            await owner.execute(f"create table {RESTORE_GUARD_TABLE}()")
+
+
 async def load_day_files(backup: BackupFolder, files: Sequence[DayFile], tools: PostgresTools, database: str) -> None:
     """Add the documents to a database whose dump has been restored. Raises BackupOrRestoreError."""
     for file in _track_files("Restoring documents", files):
@@ -59,13 +74,14 @@ async def load_day_files(backup: BackupFolder, files: Sequence[DayFile], tools: 
         await asyncio.sleep(0)
 
 
-def _read_day_list(backup: BackupFolder, service: str) -> set[str]:
-    """Return the labels of a service's day files, or none if its dump holds the documents, as an earlier release's does.
-
-    Only the dump can tell which it is. Otherwise a lost list would look like an earlier release's backup.
-    """
+def _has_day_files(backup: BackupFolder, service: str) -> bool:
+    """Only the dump can tell. Otherwise a lost list would look like an earlier release's backup, whose dump has it all."""
     contents = backup.read_start(f"services/{service}.dump", MAX_DUMP_CONTENTS_BYTES)
-    if b"COPY public.documents (" in contents or b"CREATE TABLE public.documents (" not in contents:
+    return b"CREATE TABLE public.documents (" in contents and b"COPY public.documents (" not in contents
+
+
+def _read_day_list(backup: BackupFolder, service: str) -> set[str]:
+    if not _has_day_files(backup, service):
         return set()
     name = f"services/{service}{DAY_LIST_SUFFIX}"
     backup.require_intact_files([name])

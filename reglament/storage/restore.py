@@ -24,7 +24,7 @@ from reglament.storage import stores
 from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES, are_secrets_intact, record_backup_completed
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
-from reglament.storage.document_restore import find_intact_day_files, load_day_files
+from reglament.storage.document_restore import find_intact_day_files, lift_restore_guard, load_day_files
 from reglament.storage.external_postgres import (
     claim_databases_for_installation,
     find_external_postgres,
@@ -179,6 +179,7 @@ async def _replace_database(
             await admin.execute(f"drop database if exists {leftover}")
         await admin.execute(CREATE_DATABASE_SQL.format(name=staging, owner=prefix + owner))
         try:
+            await lift_restore_guard(backup, service, tools, restored)
             backup.restore_dump(file, tools, restored)
             await _require_dump_of_same_kind(backup, file, postgres.build_database_dsn(restored), is_demo)
             await load_day_files(backup, day_files, tools, restored)
@@ -266,6 +267,8 @@ async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, file
         with track_progress("Restoring", len(files), "databases") as progress:
             for name, file in files.items():
                 progress.title = f"Restoring {name}"
+                if name in SERVICES:
+                    await lift_restore_guard(backup, name, tools, get_database_name(name))
                 backup.restore_dump(file, tools, get_database_name(name))
                 await load_day_files(backup, day_files.get(name, ()), tools, get_database_name(name))
                 progress.done += 1

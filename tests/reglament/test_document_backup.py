@@ -294,3 +294,10 @@ def test_large_archive_is_read_again_once_a_week(days_between_backups: int) -> N
     for age in range(7):
         turns = [is_due_for_rereading(start - timedelta(age), 10**12, *dates) for dates in pairwise(backups)]
         assert sum(turns) == 2
+
+
+async def test_restore_that_knows_no_day_files_fails(office: Office) -> None:
+    backup = BackupFolder.open(await office.back_up("backup"), None)
+    await office.query("create database earlier_release")
+    with pytest.raises(BackupOrRestoreError, match="restore_with_reglament_1_2_or_later"):
+        backup.restore_dump("services/intake.dump", await PostgresTools.choose(office.postgres), "earlier_release")
