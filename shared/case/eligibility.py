@@ -53,13 +53,13 @@ async def load_excluded_grounds(
     if not any(ground.when for ground in case.procedure.refusal_grounds):
         return set()
     calculator = await load_calculator(work, case, at, pending)
-    if not _lacks_household_rows(case):
+    if not lacks_household_rows(case):
         return find_excluded_grounds(calculator)
     holds = check_grounds(calculator)
     return {ground.code for ground in case.procedure.refusal_grounds if ground.when and not holds.get(ground.code)}
 
 
-def _lacks_household_rows(case: Case) -> bool:
+def lacks_household_rows(case: Case) -> bool:
     return bool(case.procedure.form.household_rows) and is_household_unknown(case)
 
 

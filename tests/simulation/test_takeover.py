@@ -280,8 +280,11 @@ async def test_income_test_asks_for_an_imported_family(office: Office) -> None:
     await office.command("official", path, body | {"incomes": {"0": "200000", "1": "0"}})
 
 
-async def test_family_entered_after_the_income_gives_a_task(office: Office) -> None:
-    world = await start(office, take_over(PERSON | {"of": "benefit"} | build_running_case("benefit", "income")))
+async def test_family_entered_after_the_income_holds_the_vote_and_gives_a_task(office: Office) -> None:
+    player = (
+        await play(office, take_over(PERSON | {"of": "benefit"} | build_running_case("benefit", "income")))
+    ).player
+    world = player.world
     case = world.cases["A"].id
     path = f"/api/expertise/v1/applications/{case}/income"
 
@@ -295,8 +298,24 @@ async def test_family_entered_after_the_income_gives_a_task(office: Office) -> N
     assert await has_task_after(f"{INTAKE}/applications/{case}/corrections", family)
     refusal = CandidateCommand("refuse-service", refuse_application, {})
     assert hold_decisions_until_income_is_corrected(await world.load(world.cases["A"]), [refusal])[0].caution
+    assert await player.play(Move("convene", at="commission A"))
+    assert await player.play(Move("wait", enter={"days": 14}))
+    for command in ("call-roll", "discuss", "propose-help"):
+        assert await player.play(Move(command, at="commission A"))
+    [vote] = await world.fetch_offers("chair", "commission A", lambda name: name == "vote")
+    item = vote["path"].removesuffix("/votes")
+    table = f"{item.partition('/items/')[0]}/results", {"items": [{"application": case, "votes": "for"}]}
+    for actor, route, body in (
+        ("chair", vote["path"], {"choice": "for"}),
+        ("official", f"{item}/decision", {"reasons": "Text"}),
+        ("official", *table),
+    ):
+        assert (await office.send(office.tokens[actor], "POST", route, json=body)).json()[
+            "code"
+        ] == "income-misses-members"
     corrected = {"incomes": {"0": "200000", "1": "0"}, "findings": "Payslips", "reason": "The family"}
     assert not await has_task_after(f"{path}/corrections", corrected)
+    await office.command("official", *table)
 
 
 async def test_months_beyond_the_act_are_named_with_their_sum(office: Office) -> None:

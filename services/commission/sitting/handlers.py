@@ -44,6 +44,7 @@ from services.commission.sitting.hearings.rules import (
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.proposal import set_proposed_benefit_or_sum_on_item
 from shared.case.loading import load_case
+from shared.case.people.imported_household import require_income_of_whole_family
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS, answer_withdrawal_requests
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
@@ -145,7 +146,9 @@ async def vote_on_agenda_item(
         work, sitting_id, acting, *SITTING_PARTICIPANT_ROLES, only=[application]
     )
     await require_benefit_proposal(work, sitting, application)
-    await require_not_barred_from_deciding_case(work, await load_case(work, application), acting.account)
+    case = await load_case(work, application)
+    await require_not_barred_from_deciding_case(work, case, acting.account)
+    require_income_of_whole_family(case)
     sitting.cast_vote(application, acting.account, command.choice)
     await require_still_voting_member(work, sitting, acting.account)
     work.save_aggregate(sitting)
@@ -170,6 +173,7 @@ async def close_vote(
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     reasons = sitting.as_personal_data(application, command.reasons)
     case = await load_case(work, application)
+    require_income_of_whole_family(case)
     conflicts = await find_conflicts_of_interest(work, sitting, [case])
     recuse_members_with_conflict_of_interest(
         sitting, conflicts, acting.caller.language

@@ -14,6 +14,7 @@ from services.expertise.report.handlers import (
 )
 from shared.case.answers import is_household_unknown
 from shared.case.case import Case
+from shared.case.eligibility import lacks_household_rows
 from shared.case.people.imported_household import HouseholdUnknown
 from shared.case.progress import OpenStep, StepCompletion
 from shared.case.reports import collect_reports
@@ -70,7 +71,7 @@ def _iter_report_commands(
         command = _add_report_fields(replace(offer, present_values=present), case, titles, language)
         if len(forms) > 1 and step in typed:
             command = replace(command, item=step, title=f"{get_command_text(offer.name, language).title}: {title}")
-        if step in typed and case.procedure.form.household_rows and is_household_unknown(case):
+        if step in typed and lacks_household_rows(case):
             command = replace(command, caution=HouseholdUnknown())
         yield add_answers_of_step(command, case, step, language, may_be_missing=True)
 

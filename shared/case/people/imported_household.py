@@ -12,7 +12,7 @@ class HouseholdUnknown(Refused):
 
 
 class IncomeMissesMembers(Refused):
-    """The income was calculated before the family was entered. This is only a caution, and no command is refused for it."""
+    """The income was calculated before the family was entered. A vote waits for its correction."""
 
 
 def find_outdated_income_step(case: Case) -> ProcedureStep | None:
@@ -23,3 +23,8 @@ def find_outdated_income_step(case: Case) -> ProcedureStep | None:
         if report.latest.income and report.latest.income.members <= len(case.household):
             return case.procedure.steps[code][1]
     return None
+
+
+def require_income_of_whole_family(case: Case) -> None:
+    if find_outdated_income_step(case):
+        raise IncomeMissesMembers

@@ -31,6 +31,7 @@ from services.commission.sitting.model.voting import MemberVoteChoice
 from services.commission.sitting.proposal import set_proposed_benefit_or_sum_on_item
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.case.people.imported_household import require_income_of_whole_family
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -146,6 +147,8 @@ class _SittingResultsRecorder:
                 raise DeferredItemHasVotes
             self.sitting.remove_agenda_item(row.application, "taken-off", self.work.now)
             return
+        with _attach_errors_to_request_field("/votes"):
+            require_income_of_whole_family(case)
         await self._record_recusals(row, case)
         note = self.sitting.as_personal_data(row.application, row.note or self._get_standard_protocol_phrase("note"))
         self.sitting.discuss_agenda_item(row.application, note, self.at, get_latest_expert_conclusion_digest(case))
