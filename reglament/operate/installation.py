@@ -42,8 +42,9 @@ def rebuild(
     as_json: JsonOutputOption = False,
 ) -> None:
     """Rebuild a read model from its service's events. The old one stays in use until the new one is ready."""
-    path = f"/api/{service}/v1/views/{view}/rebuild"
-    result = call_api(lambda client: client.command(path), f"Rebuilding {view} of {service}", REBUILD_TIMEOUT_SECONDS)
+    from reglament.client.rebuilding import rebuild_read_model
+
+    result = call_api(lambda client: rebuild_read_model(client, service, view), timeout_seconds=REBUILD_TIMEOUT_SECONDS)
     print_result(result, as_json, lambda t: f"{t['view']}: {t['rows']} rows")
 
 

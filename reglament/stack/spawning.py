@@ -49,7 +49,11 @@ class ForkedProcess:
 
 
 def import_service_code(demonstration: bool) -> None:
-    modules = ["reglament.distributed.processes", *(f"services.{name}.main" for name in (*SERVICES, "portal"))]
+    from reglament.service_apps import import_service
+
+    for name in (*SERVICES, "portal"):
+        import_service(name)
+    modules = ["reglament.distributed.processes"]
     if demonstration:
         modules += ("reglament.demo.attachment", "reglament.demo.api", "reglament.demo.register")
     for module in modules:

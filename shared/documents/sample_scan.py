@@ -9,16 +9,16 @@ MAX_SAMPLE_SCAN_BYTES = 1000
 
 def make_sample_scan_pdf(text: str) -> bytes:
     """Return a small PDF, in ASCII, whose content is unique to the given text."""
-    return _build_pdf(hashlib.sha256(text.encode()).hexdigest().encode())
+    return build_marked_pdf(hashlib.sha256(text.encode()).hexdigest().encode())
 
 
 def is_sample_scan(content: bytes) -> bool:
     """Return whether the file is a sample PDF made by `make_sample_scan_pdf`. Such a file is known to be valid."""
     mark = EMBEDDED_DIGEST_PATTERN.search(content, 0, MAX_SAMPLE_SCAN_BYTES)
-    return mark is not None and content == _build_pdf(mark[1])
+    return mark is not None and content == build_marked_pdf(mark[1])
 
 
-def _build_pdf(mark: bytes) -> bytes:
+def build_marked_pdf(mark: bytes) -> bytes:
     page = b"BT /F 24 Tf 60 760 Td (SPECIMEN) Tj /F 9 Tf 0 -30 Td (%b) Tj ET" % mark
     objects = (
         b"<</Type/Catalog/Pages 2 0 R>>",

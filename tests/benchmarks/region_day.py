@@ -13,7 +13,7 @@ from uuid import UUID
 import httpx
 
 from reglament.demo.filling.office import load_demo_office
-from shared.documents.sample_scan import _build_pdf
+from shared.documents.sample_scan import build_marked_pdf
 from shared.identity.roles import Role
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from tests.benchmarks.case_copies import connect_to_service
@@ -137,7 +137,7 @@ class WorkingDay:
     async def upload_scan(self) -> None:
         case = self._pick_case_at_first_step()
         path = f"{APPLICATIONS_API}/{case.id}"
-        scan = _build_pdf(self._random.randbytes(SCAN_BYTES // 2).hex().encode())
+        scan = build_marked_pdf(self._random.randbytes(SCAN_BYTES // 2).hex().encode())
         digest = (await case.executor.api.command(f"{path}/documents", files={"file": ("scan.pdf", scan)}))["id"]
         await case.executor.send_command(f"{path}/messages", {"text": "Анықтама", "scans": [digest]})
         self._scans.append((case, digest))

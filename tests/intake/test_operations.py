@@ -95,6 +95,11 @@ class TestRebuildingAReadModel:
         rebuilt = await counter.post("/views/applications/rebuild", role=Role.OPERATOR)
         assert rebuilt.json() == {"view": "applications", "rows": 1}
 
+    async def test_progress_of_a_sequential_read_model_counts_events(self, counter: IntakeClient) -> None:
+        await counter.register_application()
+        progress = (await counter.get("/views/feed/rebuild", Role.OPERATOR)).json()
+        assert progress["total"] > progress["done"] == 0, "without an agency, the feed has read nothing"
+
     async def test_rebuilding_an_unknown_read_model_returns_404(self, counter: IntakeClient) -> None:
         assert (await counter.post("/views/nothing/rebuild", role=Role.OPERATOR)).status_code == 404
 

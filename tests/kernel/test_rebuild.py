@@ -9,7 +9,7 @@ from shared.contracts.personal import Keys
 from shared.kernel.checks.read_models import compare_read_models_with_events
 from shared.kernel.projections import full_pass
 from shared.kernel.projections.fold import PicklableEventRow
-from shared.kernel.projections.rebuild import rebuild_read_model
+from shared.kernel.projections.rebuild import find_build_progress, rebuild_read_model
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import held_events
@@ -72,3 +72,19 @@ async def test_rebuild_defers_subjects_with_missing_events(store: EventStore, va
     assert [(h.subject, h.awaits) for h in await held_events.list_dead_letter_events(store, include_deferred=True)] == [
         ("zhumabaev", ("zhumabaev",))
     ]
+
+
+async def test_other_sessions_see_the_progress(
+    store: EventStore, vault: KeyVault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(full_pass, "SUBJECTS_PER_PAGE", 11)
+    await store_thirty_loans(store, vault)
+    seen = []
+
+    async def prepare(store: EventStore, vault: KeyVault, rows: Sequence[EventRow]) -> Keys:
+        seen.append(await find_build_progress(projector))
+        return await read_keys(store, vault, rows)
+
+    projector = build_projector(store, vault, replace(LOANS, prepare=prepare))
+    await rebuild_read_model(projector)
+    assert seen == [(0, 0), (11, 30), (22, 30)]

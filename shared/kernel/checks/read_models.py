@@ -16,6 +16,8 @@ with fold as (select subject, to_jsonb(n) as row from jsonb_populate_recordset(n
 select distinct subject from (
   (select * from fold except all select * from live) union all (select * from live except all select * from fold)
 ) differing"""
+LAGGING_MESSAGE = "the subscription lags behind the event store, so the check of the read models ended early"
+"""Going on would wait for the subscription again on every page."""
 RECHECK_ATTEMPTS = 5
 RECHECK_DELAY_SECONDS = 0.2
 
@@ -56,7 +58,7 @@ async def _report_lagging(projectors: Sequence[Projector]) -> list[ConsistencyPr
         *(wait_until_subscriptions_caught_up(p.store, p.projection.name, p.projection.event_filter) for p in projectors)
     )
     return [
-        ConsistencyProblem("view", projector.projection.name, "the subscription lags behind the event store")
+        ConsistencyProblem("view", projector.projection.name, LAGGING_MESSAGE)
         for projector, has_caught_up in zip(projectors, have_caught_up, strict=True)
         if not has_caught_up
     ]

@@ -9,6 +9,7 @@ from time import monotonic
 from typing import NamedTuple
 
 from shared.kernel.commands.cache import BYPASS_CACHE
+from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.projections.fold import JsonRows
 from shared.kernel.projections.projection import ProjectionInput, Projector, load_projection_contexts
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
@@ -22,6 +23,8 @@ MAX_BYTES_PER_CHUNK = 2_000_000
 MEASURE_SUBJECTS_SQL = """select name, size.* from unnest($1::text[]) name, lateral (
   select count(*), coalesce(sum(octet_length(data)), 0) from events where {column} = name
 ) size"""
+PUBLISH_PROGRESS_SQL = "select set_config('application_name', format('building %s of %s', $1::int, $2::int), false)"
+"""Other processes can read a session's name, and it ends with the build."""
 
 
 class ComputedRows(NamedTuple):
@@ -32,7 +35,7 @@ class ComputedRows(NamedTuple):
     holds: list[EventHoldBackRequest]
 
 
-ChunkWriter = Callable[[list[str], list[ComputedRows]], Awaitable[None]]
+ChunkWriter = Callable[[DbConnection, list[str], list[ComputedRows]], Awaitable[None]]
 
 
 def group_by_subject_kind(projectors: Iterable[Projector]) -> list[list[Projector]]:
@@ -43,7 +46,7 @@ def group_by_subject_kind(projectors: Iterable[Projector]) -> list[list[Projecto
     return list(groups.values())
 
 
-async def run_full_pass(projectors: Sequence[Projector], write: ChunkWriter) -> None:
+async def run_full_pass(connection: DbConnection, projectors: Sequence[Projector], write: ChunkWriter) -> None:
     """Compute all rows of these read models of one service. A worker has no terminal, so the progress is also logged."""
     service = projectors[0].store.service
     groups = group_by_subject_kind(projectors)
@@ -53,8 +56,9 @@ async def run_full_pass(projectors: Sequence[Projector], write: ChunkWriter) -> 
     try:
         with track_progress(f"Building the read models of {service}", total, "records") as progress:
             async for group, chunk in _iter_chunks(groups):
-                await write(chunk, await compute_chunk(group, chunk))
+                await write(connection, chunk, await compute_chunk(group, chunk))
                 progress.done = min(progress.done + len(chunk), total)
+                await connection.execute(PUBLISH_PROGRESS_SQL, progress.done, total)
                 if monotonic() - logged_at >= LOG_INTERVAL_SECONDS:
                     log("read-models-building", service=service, done=progress.done, total=total)
                     logged_at = monotonic()

@@ -9,7 +9,6 @@ import asyncio
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import timedelta
-from functools import partial
 
 from asyncpg import SyntaxOrAccessError
 
@@ -87,7 +86,7 @@ async def _try_to_create_table(connection: DbConnection, projector: Projector, h
 
 async def _fill_tables(connection: DbConnection, projectors: Sequence[Projector]) -> None:
     fingerprints = {_get_table_name(projector): rebuild.format_fingerprint(projector) for projector in projectors}
-    await run_full_pass(projectors, partial(_write_chunk, connection))
+    await run_full_pass(connection, projectors, _write_chunk)
     for table, fingerprint in fingerprints.items():
         await connection.execute(f"analyze views.{table}")
         await connection.execute(rebuild.SAVE_PROJECTION_FINGERPRINT_SQL, table, fingerprint)

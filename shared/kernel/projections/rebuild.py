@@ -6,7 +6,6 @@ A shadow table replaces the live one at the end, so readers never see a half-bui
 import asyncio
 from collections.abc import AsyncIterator, Iterable, Sequence
 from contextlib import asynccontextmanager, suppress
-from functools import partial
 
 from shared.calendar.amendments import get_amendments
 from shared.kernel.postgres import connections
@@ -19,6 +18,9 @@ from shared.kernel.subscriptions.held_events import save_held_back_events
 
 SELECT_PROJECTION_FINGERPRINT_SQL = "select form from views where name = $1"
 TRY_REBUILD_LOCK_SQL = "select pg_try_advisory_lock(7162003, hashtext($1))"
+SELECT_BUILD_PROGRESS_SQL = """select regexp_match(application_name, '^building ([0-9]+) of ([0-9]+)$')::int[]
+  from pg_locks join pg_stat_activity using (pid)
+  where locktype = 'advisory' and classid = 7162003 and objid = hashtext($1)::oid and datname = current_database()"""
 SAVE_PROJECTION_FINGERPRINT_SQL = (
     "insert into views(name, form) values($1, $2) on conflict (name) do update set form = excluded.form"
 )
@@ -46,6 +48,12 @@ async def rebuild_read_model(*projectors: Projector) -> int:
     """Rebuild one or more of a service's read models, and return the number of their rows."""
     async with lock_read_models(projectors[0].store, (p.projection.name for p in projectors)) as connection:
         return await _build_and_swap(connection, projectors)
+
+
+async def find_build_progress(projector: Projector) -> tuple[int, int]:
+    """Return the finished subjects and all subjects of the read model's running build, in any process, or zeros."""
+    done, total = await projector.store.pool.fetchval(SELECT_BUILD_PROGRESS_SQL, projector.projection.name) or (0, 0)
+    return done, total
 
 
 async def list_outdated(projectors: Iterable[Projector]) -> list[Projector]:
@@ -78,7 +86,7 @@ async def _build_and_swap(connection: DbConnection, projectors: Sequence[Project
     for projector in projectors:
         await drop_shadow_table(connection, projector.projection.name)
         await create_table(connection, projector.projection, "views_next", projector.projection.name)
-    await run_full_pass(projectors, partial(write_shadow_rows, connection))
+    await run_full_pass(connection, projectors, write_shadow_rows)
     row_count = 0
     for projector, fingerprint in zip(projectors, fingerprints, strict=True):
         # without statistics, queries are planned as if the table were empty until autovacuum runs

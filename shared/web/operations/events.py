@@ -1,9 +1,8 @@
-"""Operator routes that show stored events and rebuild read models."""
+"""Operator routes that show stored events."""
 
 import re
-from collections.abc import Awaitable, Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from datetime import datetime
-from functools import partial
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -28,17 +27,14 @@ from shared.contracts.scoring import EvaluationApproved, SheetSent
 from shared.contracts.topics import list_readers
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
-from shared.kernel.node import ServiceNode
-from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.store.lookups import find_events_by_trace
-from shared.refusal import NotFound
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import log_data_access
 from shared.web.language import RequestLanguage
-from shared.web.operations.access import REQUIRE_IDEMPOTENCY_KEY, OperatorCaller, OperatorOrAuditorCaller
+from shared.web.operations.access import OperatorOrAuditorCaller
 
 UUID_PATTERN = "^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
 TRACE_OR_CORRELATION_ID_PATTERN = "^(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?$|" + UUID_PATTERN
@@ -95,20 +91,6 @@ class FactShown(BaseModel):
     data: Json[Any]
     meta: Json[Any]
     withheld: bool = Field(description="Fields were left out of `data`, because the caller is only an operator")
-
-
-class UnknownReadModel(NotFound, code="unknown-view"):
-    """The service has no read model of this name."""
-
-    param_names = ("known",)
-
-
-@published_as("Rebuilt")
-class ReadModelRebuiltResponse(BaseModel):
-    """The name of a rebuilt read model and its number of rows."""
-
-    view: str
-    rows: int
 
 
 def _build_event_response(
@@ -189,15 +171,10 @@ def _get_actor_account(row: EventRow) -> str:
 
 
 def add_event_routes(router: APIRouter) -> None:
-    router.post("/views/{view}/rebuild", summary="Rebuild a read model", dependencies=REQUIRE_IDEMPOTENCY_KEY)(_rebuild)
     router.get("/facts", name="_together", summary="List own integration events by trace or correlation id")(
         _list_correlated_events
     )
     router.get("/facts/{subject}", name="_facts", summary="List the integration events about a subject")(_list_events)
-
-
-async def _rebuild(request: Request, view: str, _: OperatorCaller) -> ReadModelRebuiltResponse:
-    return await _rebuild_read_model_by_name(get_service_node(request), view)
 
 
 async def _list_correlated_events(
@@ -220,17 +197,3 @@ async def _list_events(
     return await list_events_by_subject_id(
         request, caller, subject, language, whole=can_read_every_case(caller, CasePart.EVENTS)
     )
-
-
-async def _rebuild_read_model_by_name(node: ServiceNode, view: str) -> ReadModelRebuiltResponse:
-    """Rebuild the named read model. Raises UnknownReadModel if the service has none of that name."""
-    rebuilds: dict[str, Callable[[], Awaitable[int]]] = {
-        **{
-            projector.projection.name: partial(rebuild_read_model, projector)
-            for projector in node.read_model_projectors
-        },
-        **{name: model.rebuild for name, model in node.sequential_read_models.items()},
-    }
-    if view not in rebuilds:
-        raise UnknownReadModel(known=sorted(rebuilds))
-    return ReadModelRebuiltResponse(view=view, rows=await rebuilds[view]())
