@@ -2,8 +2,6 @@
 
 from pathlib import Path
 
-from openpyxl import Workbook
-
 from reglament.client.client import Client
 from reglament.client.moving_in import import_table
 from shared.progress import show_progress
@@ -11,6 +9,7 @@ from tests.benchmarks.framework import Goal, Metric, Report, RunOptions
 from tests.benchmarks.people import generate_iins, start_list_case
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.processes import CpuMeter
+from tests.benchmarks.recipients_table import write_recipients_table
 from tests.benchmarks.releases import CHECKOUT
 from tests.benchmarks.usage import measure_cost, read_megabytes_by_name, track_peak_memory
 
@@ -36,7 +35,8 @@ async def measure(scale: RunOptions) -> Report:
 async def _measure_import(count: int) -> tuple[float, float]:
     """Return the CPU seconds and the added megabytes."""
     with temporary_folder() as folder:
-        _write_table(file := folder / "recipients.xlsx", count)
+        file = folder / "recipients.xlsx"
+        write_recipients_table(file, generate_iins(count), paid_through="02.2016")
         async with start_list_case(CHECKOUT) as case:
             head, meter = await case.stage.get_client("head"), await CpuMeter.calibrate(case.pid)
             before = read_megabytes_by_name(case.pid).total()
@@ -50,13 +50,3 @@ async def _import(head: Client, file: Path, count: int) -> None:
         result = await import_table(head, "sozak-social", file, {})
     assert result["problems"] == [], result["problems"][0]
     assert (result["import"]["done"], result["import"]["skipped"]) == (count, 0)
-
-
-def _write_table(file: Path, count: int) -> None:
-    book = Workbook()
-    sheet = book.worksheets[0]
-    sheet.append(["ИИН", "ФИО", "Село", "Вид помощи", "Дата решения", "Сумма", "Выплачено по", "Счёт"])
-    for number in generate_iins(count):
-        iban = f"KZ{98 - int(f'6010{number}203500') % 97:02d}6010{number}"
-        sheet.append([number, "Үлгіова Айгүл", "Таукент", "обучение на дому", "15.01.2016", 2121, "02.2016", iban])
-    book.save(file)

@@ -5,7 +5,6 @@ from functools import partial
 from pathlib import Path
 
 from reglament.client.moving_in import import_table
-from reglament.demo.environment import make_fictional_iban
 from shared.contracts.payment_orders import build_pay_list_order_path
 from tests.benchmarks.benefit_office import (
     COMMISSION_API,
@@ -21,6 +20,7 @@ from tests.benchmarks.benefit_office import (
 from tests.benchmarks.framework import DEFAULT_BASELINE_NAME, Metric, Report, RunOptions
 from tests.benchmarks.people import generate_iins
 from tests.benchmarks.postgres import temporary_folder
+from tests.benchmarks.recipients_table import write_recipients_table
 from tests.benchmarks.releases import build_growth_goal
 from tests.benchmarks.usage import wait_until_idle
 from tests.support.agencies import AddedAgency, add_agency
@@ -59,7 +59,7 @@ async def _measure_release(release: Path, count: int) -> dict[str, float]:
         write_act(release, folder)
         async with run_office(release, folder) as office:
             treasury = await add_agency(office.operator, "cases", "money", "pay", procedures=[PROCEDURE])
-            await _import_benefits(office, folder / "recipients.csv", count)
+            await _import_benefits(office, folder / "recipients.xlsx", count)
             first, _ = await office.measure(_pay_month(office, treasury, 1, count))
             for month in range(2, LAST_MONTH):
                 await _pay_month(office, treasury, month, count)
@@ -72,17 +72,11 @@ async def _measure_release(release: Path, count: int) -> dict[str, float]:
 
 async def _import_benefits(office: BenefitOffice, file: Path, count: int) -> None:
     await office.open_year(month=1)
-    _write_table(file, count)
+    write_recipients_table(
+        file, generate_iins(count), paid_through="none", decided_on=f"10.01.{YEAR}", tenge=MCI_TENGE, village=None
+    )
     result = await import_table(office.head, PROVIDER, file, {})
     assert result["problems"] == [], result["problems"][0]
-
-
-def _write_table(file: Path, count: int) -> None:
-    rows = [
-        f"{number};Үлгіова Айгүл;обучение на дому;10.01.{YEAR};{MCI_TENGE};none;{make_fictional_iban(number)}"
-        for number in generate_iins(count)
-    ]
-    file.write_text("\n".join(["ИИН;ФИО;Вид помощи;Дата решения;Сумма;Выплачено по;Счёт", *rows]))
 
 
 async def _pay_month(office: BenefitOffice, treasury: AddedAgency, month: int, count: int) -> None:

@@ -7,18 +7,15 @@ from itertools import islice
 
 from reglament.client.client import Client
 from reglament.client.moving_in import import_table
-from reglament.demo.environment import make_fictional_iban
 from reglament.demo.step_requests import COMMISSION_PATH
 from shared.contracts.payment_orders import ORDERS_PATH
 from shared.identity.roles import Role
 from shared.progress import show_progress
 from tests.benchmarks.people import generate_iins
 from tests.benchmarks.postgres import temporary_folder
+from tests.benchmarks.recipients_table import write_recipients_table
 from tests.benchmarks.region_casework import Casework
 from tests.support.agencies import AddedAgency
-
-HEADINGS = "ИИН;ФИО;Село;Вид помощи;Дата решения;Сумма;Выплачено по;Счёт"
-ROW = "{};Үлгіова Айгүл;Таукент;taught-at-home;15.01.2016;2121;03.2016;{}"
 
 
 @dataclass
@@ -31,10 +28,10 @@ class PayRun:
     async def import_recipients(self) -> None:
         """Add people to whom one month is due."""
         numbers = islice(generate_iins(self.imported + self.lines), self.imported, None)
-        rows = (ROW.format(number, make_fictional_iban(number)) for number in numbers)
         head = self.casework.pick_official(Role.HEAD).api
         with temporary_folder() as folder, show_progress():
-            (file := folder / "recipients.csv").write_text("\n".join([HEADINGS, *rows]))
+            file = folder / "recipients.xlsx"
+            write_recipients_table(file, numbers, paid_through="03.2016")
             result = await import_table(head, self.casework.office.provider, file, {})
         assert not result["problems"], result["problems"][0]
         self.imported += self.lines
