@@ -4,6 +4,9 @@ from uuid import UUID
 
 import pytest
 
+from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.payments.payment import queued_pay_list
+from services.commission.payments.payment.projections import query_payment_totals
 from shared.kernel.commands import chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -56,14 +59,53 @@ async def test_no_step_holds_more_than_a_chunk(district: District, monkeypatch: 
     assert held == {1}
 
 
-async def test_debt_is_withheld_once_across_chunks(district: District) -> None:
+async def test_page_of_a_waiting_list_loads_each_case_once(district: District, monkeypatch: pytest.MonkeyPatch) -> None:
+    loaded = []
+    load_events = UnitOfWork.load_events_to_observe
+
+    async def note_case(work: UnitOfWork, subject: str) -> list[EventRow]:
+        if work.actor.account or work.read_scope:
+            loaded.append(UUID(subject))
+        return await load_events(work, subject)
+
+    applications = [await district.create_grant(person) for person in range(2)]
+    request = COMMISSION_API_PREFIX + await queue_pay_list(district)
+    monkeypatch.setattr(UnitOfWork, "load_events_to_observe", note_case)
+    parts = await district.office.get_json(EXECUTOR, f"/reads?path={request}&path={request}/commands")
+    assert [part["status"] for part in parts] == [200, 200]
+    assert sorted(loaded) == sorted(applications)
+
+
+async def test_lagging_read_model_pays_everybody_once(district: District) -> None:
+    for person in range(3):
+        await district.create_grant(person)
+    office = district.office
+    path = f"{district.payments_path}/pay-lists"
+    await office.wait_until_processed()
+    await office.node.stop()
+    try:
+        for _ in range(2):
+            await office.post_ok(EXECUTOR, path, most=2)
+        assert await office.post_refused(EXECUTOR, path) == "nothing-due"
+        assert (await query_payment_totals(office.store, district.code, office.clock.at.date()))["payable"] == 3
+    finally:
+        await office.node.start()
+    lines = [line for number in (1, 2) for line in await district.read_paid_sums(f"{path}/{number}")]
+    assert sorted(lines) == [(person, "1000.00") for person in range(3)]
+
+
+async def test_debt_is_withheld_once_across_chunks(district: District, monkeypatch: pytest.MonkeyPatch) -> None:
     """April was overpaid by 50. May and June are due in the first case, and July in the second."""
     await set_rate(district, await pay_april(district, withheld=True), 550)
     assert await grant(district, await apply(district, rate="700"), "quarter") is None
     district.set_date(7, 1)
-    await district.office.post_ok(HEAD, f"{await queue_pay_list(district)}/approval")
+    request = await queue_pay_list(district)
+    monkeypatch.setattr(queued_pay_list, "PAYEES_PER_PAGE", 1)
+    pages = [await district.office.get_json(HEAD, f"{request}?page={page}") for page in (1, 2)]
+    await district.office.post_ok(HEAD, f"{request}/approval")
     lines = await district.read_paid_sums(f"{district.payments_path}/pay-lists/2")
     assert sum(float(amount) for _, amount in lines) == 2 * 550 + 700 - 50
+    assert sorted(page["lines"][0]["sum"] for page in pages) == [amount for _, amount in lines]
     await require_journal_to_agree(district)
 
 

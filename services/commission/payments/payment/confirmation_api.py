@@ -22,7 +22,9 @@ from shared.case.people.read_access import (
     require_may_read_case_part,
 )
 from shared.identity.tokens import Caller
+from shared.kernel.store.access_log import share_reads
 from shared.web.access import allow_roles
+from shared.web.command_execution import get_service_node
 from shared.web.command_request import (
     begin_unit_of_work_for_reading,
     log_data_access,
@@ -64,10 +66,11 @@ async def get_confirmation_request(
     language: RequestLanguage,
     page: Annotated[int, Query(ge=1)] = 1,
 ) -> ConfirmationResponse:
-    work = await begin_unit_of_work_for_reading(request, caller)
-    queued = await load_confirmation_request(work, confirmation)
-    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope(queued.proposal.provider))
-    response = await build_confirmation_response(work, queued, page, language)
+    async with share_reads(get_service_node(request).store.pool):
+        work = await begin_unit_of_work_for_reading(request, caller)
+        queued = await load_confirmation_request(work, confirmation)
+        require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope(queued.proposal.provider))
+        response = await build_confirmation_response(work, queued, page, language)
     applications = {response.application, *(line.application for line in response.lines)}
     await log_data_access(request, caller, filter(None, applications))
     return response

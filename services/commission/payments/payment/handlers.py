@@ -93,16 +93,14 @@ async def finish_pay_list(draft: PayListDraft, acting: ActorContext) -> str:
     return number
 
 
-async def iter_queued_pay_list_payments(
-    work: UnitOfWork, request: ConfirmationRequest, keys: Sequence[UUID]
-) -> AsyncIterator[Payout]:
-    """Yield the payments for these entitlement keys on a pay list that waits for a second official's confirmation.
+async def iter_queued_pay_list_payments(work: UnitOfWork, request: ConfirmationRequest) -> AsyncIterator[Payout]:
+    """Yield the payments of a pay list that waits for a second official's confirmation.
 
     Each payment has the months that were due when the list was queued. If the entitlement has changed since then, for
     example by a stop or a new bank account, the payment is empty and will be left off the list.
     """
     earlier: list[PayoutSums] = []
-    async for case, entitlement in iter_entitlements_with_cases(work, keys):
+    async for case, entitlement in iter_entitlements_with_cases(work, list(request.proposal.pinned_versions)):
         is_unchanged = entitlement.version == request.proposal.pinned_versions[entitlement.key]
         until = case.calendar.to_local_date(request.requested_at)
         chain = await load_chain(work, case, entitlement)

@@ -1,5 +1,7 @@
 """A pay list that waits for a second official."""
 
+from typing import NamedTuple
+
 from services.commission.benefits.confirmation.confirmable import (
     Confirmable,
     PayeePage,
@@ -30,9 +32,14 @@ from shared.web.commands import ActorContext
 PAYEES_PER_PAGE = 100
 
 
+class _Preview(NamedTuple):
+    details: QueuedCommandDetails
+    lines: list[ConfirmationLineResponse]
+
+
 async def _pay_unchanged_lines(work: UnitOfWork, acting: ActorContext, request: ConfirmationRequest, _: None) -> str:
     draft = await begin_pay_list(work, acting, request.proposal.provider)
-    async for payment in iter_queued_pay_list_payments(work, request, list(request.proposal.pinned_versions)):
+    async for payment in iter_queued_pay_list_payments(work, request):
         if not payment.is_empty:
             await draft.add_payment(payment)
     if not draft.planned:
@@ -41,14 +48,33 @@ async def _pay_unchanged_lines(work: UnitOfWork, acting: ActorContext, request: 
 
 
 async def _describe_pay_list(
-    work: UnitOfWork, request: ConfirmationRequest, _command: None, _language: Language
+    work: UnitOfWork, request: ConfirmationRequest, _command: None, language: Language
 ) -> QueuedCommandDetails:
     if request.state != "waiting":
         return {}
+    return (await _get_preview(work, request, language)).details
+
+
+async def _list_payees(work: UnitOfWork, request: ConfirmationRequest, page: int, language: Language) -> PayeePage:
+    lines = (await _get_preview(work, request, language)).lines
+    return lines[(page - 1) * PAYEES_PER_PAGE : page * PAYEES_PER_PAGE], -(-len(lines) // PAYEES_PER_PAGE)
+
+
+async def _get_preview(work: UnitOfWork, request: ConfirmationRequest, language: Language) -> _Preview:
+    """The parts of a page share the preview, because its cases are released and each part would load them again."""
+    built: dict[str, _Preview] = work.read_scope.built if work.read_scope else {}
+    if (key := f"preview of {request.id} in {language}") not in built:
+        built[key] = await _load_preview(work, request, language)
+    return built[key]
+
+
+async def _load_preview(work: UnitOfWork, request: ConfirmationRequest, language: Language) -> _Preview:
     drawn = []
+    lines = []
     numbers = set()
-    async for payment in iter_queued_pay_list_payments(work, request, list(request.proposal.pinned_versions)):
+    async for payment in iter_queued_pay_list_payments(work, request):
         drawn.append(payment.copy_sums())
+        lines.append(_build_payee_line(payment, language))
         numbers.add(payment.case.registered.number)
     changed = sum(payment.is_empty for payment in drawn)
     left_off = {"changed_since": changed} if changed else {}
@@ -57,13 +83,7 @@ async def _describe_pay_list(
     warning = {"returned_cases": tuple(sorted(returned))} if returned else {}
     warning |= await build_warning_of_open_reviews(work.store, payer.code, list(numbers))
     recipients = sum(bool(payment.sums) for payment in drawn)
-    return {"recipients": recipients, **left_off, **describe_payouts(drawn), **warning}
-
-
-async def _list_payees(work: UnitOfWork, request: ConfirmationRequest, page: int, language: Language) -> PayeePage:
-    keys = list(request.proposal.pinned_versions)
-    drawn = iter_queued_pay_list_payments(work, request, keys[(page - 1) * PAYEES_PER_PAGE : page * PAYEES_PER_PAGE])
-    return [_build_payee_line(payment, language) async for payment in drawn], -(-len(keys) // PAYEES_PER_PAGE)
+    return _Preview({"recipients": recipients, **left_off, **describe_payouts(drawn), **warning}, lines)
 
 
 def _build_payee_line(payment: Payout, language: Language) -> ConfirmationLineResponse:
