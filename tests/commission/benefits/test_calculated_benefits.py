@@ -8,6 +8,7 @@ import pytest
 from services.commission.benefits.entitlement import indexation
 from shared.case.money.recalculations import get_current_benefit, list_recalculations
 from shared.contracts.intake import FigureSet
+from shared.kernel.commands import chunks
 from tests.commission.calculated import (
     FIELDS,
     MONTHLY,
@@ -165,7 +166,7 @@ async def enter_figure(district: District, since: date, tenge: str) -> None:
 
 
 async def test_provisional_months_are_indexed_once(district: District, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(indexation, "MAX_BENEFITS_INDEXED_PER_COMMIT", 1)
+    monkeypatch.setattr(chunks, "MAX_CASES_IN_MEMORY", 1)
     await enter_figure(district, date(2016, 4, 1), "1000.00")
     first, second = await apply(district, 0, rate="0"), await apply(district, 1, rate="900")
     assert [await grant(district, one, "indexed") for one in (first, second)] == [None, None]

@@ -10,6 +10,9 @@ from shared.case.money.list_benefits import get_benefit_of_listed_person
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.intake import FigureSet
 from shared.contracts.money import ShareChanged
+from shared.kernel.commands import chunks
+from shared.kernel.commands.aggregate import Aggregate
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from tests.commission.calculated import require_journal_to_agree
 from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.district import District, wait_for_last_batch
@@ -71,6 +74,28 @@ async def test_unpaid_list_is_paid_at_the_new_sum(district: District, listed: UU
         assert await district.lift_circumstance(person, "mistaken") is None
     assert await district.issue_pay_list() == [(1, each), (2, each)]
     assert await district.get_reserved_and_owed() == (total, "0.00")
+
+
+async def test_separate_shares_are_recalculated_in_chunks(
+    district: District, listed: UUID, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    held = set()
+    save_aggregate = UnitOfWork.save_aggregate
+
+    def count_shares(work: UnitOfWork, aggregate: Aggregate) -> None:
+        held.add(len(shares & work.list_loaded_names()))
+        save_aggregate(work, aggregate)
+
+    for person in (1, 2):
+        await district.record_circumstance(person, "2016-04-15")
+    shares = {f"entitlement:{(await load_share(district, listed, person)).entitlement}" for person in (1, 2)}
+    monkeypatch.setattr(chunks, "MAX_CASES_IN_MEMORY", 1)
+    monkeypatch.setattr(UnitOfWork, "save_aggregate", count_shares)
+    assert await recalculate(district, listed, "2211.00") is None
+    assert max(held) == 1
+    for person in (1, 2):
+        assert await district.lift_circumstance(person, "mistaken") is None
+    assert await district.get_reserved_and_owed() == ("33165.00", "0.00")
 
 
 async def test_living_people_of_a_paid_list_get_the_difference(district: District, listed: UUID) -> None:

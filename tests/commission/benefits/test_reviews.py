@@ -7,7 +7,6 @@ from uuid import UUID
 
 import pytest
 
-from services.commission.benefits.entitlement import indexation
 from services.commission.decisions.review import subscription
 from services.intake.cases.takeover.claims import find_claim
 from services.intake.cases.takeover.projections import list_all_members
@@ -15,6 +14,7 @@ from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.case.money.recalculations import find_household_of_month, get_current_benefit
 from shared.contracts.intake import ApplicantErased, FigureSet
 from shared.contracts.successors import DecisionCancelled
+from shared.kernel.commands import chunks
 from tests.commission.calculated import MONTHLY, NAMED, require_journal_to_agree
 from tests.commission.debts import undo_reduction
 from tests.commission.district import IINS, District
@@ -234,7 +234,7 @@ async def test_death_opens_a_review_of_a_sum_that_a_successor_kept(district: Dis
 
 
 async def test_head_raises_all_benefits_in_batches(district: District, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(indexation, "MAX_BENEFITS_INDEXED_PER_COMMIT", 1)
+    monkeypatch.setattr(chunks, "MAX_CASES_IN_MEMORY", 1)
     monkeypatch.setattr("shared.kernel.commands.chunks.MAX_CASES_IN_MEMORY", 2)
     await enter_figure(district, "44000.00")
     overpaid = await grant_family(district, 20)

@@ -1,12 +1,15 @@
 """Recalculates provisional months when the figure that they have waited for is entered, or arrives in a file."""
 
 import asyncio
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from contextlib import suppress
 from datetime import date
 from decimal import Decimal
 from functools import partial
 from hashlib import sha256
+from uuid import UUID
+
+from pydantic_core import from_json
 
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.chain_balance import list_months_of_added_excess
@@ -16,7 +19,11 @@ from services.commission.benefits.entitlement.earlier_grants import (
     find_earlier_grants,
     find_kept_months_with_moved_members,
 )
-from services.commission.benefits.entitlement.indexation_queue import list_provisional_months, load_indexation_queue
+from services.commission.benefits.entitlement.indexation_queue import (
+    IndexationQueue,
+    list_provisional_months,
+    load_indexation_queue,
+)
 from services.commission.benefits.entitlement.payment_handlers import (
     iter_entitlements_with_cases,
 )
@@ -40,14 +47,12 @@ from shared.case.money.recalculations import find_household_of_month, list_calcu
 from shared.contracts.calculation import CalculatedPayment, Calculation
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.aggregate import Aggregate
-from shared.kernel.commands.chunks import MAX_CASES_IN_MEMORY
+from shared.kernel.commands.chunks import split_into_chunks
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow
 from shared.procedure.calculation import calculate_grant
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, load_reference_amounts
-
-MAX_BENEFITS_INDEXED_PER_COMMIT = MAX_CASES_IN_MEMORY
 
 
 async def when_figure_is_entered_then_index_benefits(work: UnitOfWork, row: EventRow) -> None:
@@ -56,15 +61,17 @@ async def when_figure_is_entered_then_index_benefits(work: UnitOfWork, row: Even
 
 async def when_benefit_is_indexed_then_index_next(work: UnitOfWork, row: EventRow) -> None:
     act = (await load_case(work, row.subject or "")).edition.act.code
-    if not has_batch_in_commit(work, await load_indexation_queue(work, act)):
-        await _index_next_benefits(work, act)
+    await _index_next_benefits(work, act)
 
 
 def has_batch_in_commit(work: UnitOfWork, queue: Aggregate) -> bool:
-    """The reactions to a batch's events share one commit, which would grow if each of them took another batch."""
-    return any(row.stream == queue.id for row in work.pending_rows) and any(
-        row.type == BenefitRecalculated.name() for row in work.pending_rows
-    )
+    """Return whether one reaction has both advanced the queue and recalculated a benefit, whose event starts the next batch.
+
+    The reactions to several events share one commit, which would grow if each of them took another batch.
+    """
+    causes = {from_json(row.meta).get("cause") for row in work.pending_rows if row.stream == queue.id}
+    changes = (row for row in work.pending_rows if row.type == BenefitRecalculated.name())
+    return any(from_json(row.meta).get("cause") in causes for row in changes)
 
 
 async def run_indexation_at_start(node: ServiceNode) -> None:
@@ -93,7 +100,6 @@ async def _index_if_files_have_changed(work: UnitOfWork, act: str) -> str:
     queue = await load_indexation_queue(work, act)
     if queue.waiting and (digest := compute_digest_of_figure_files()) != queue.files_digest:
         queue.change_files(digest)
-        work.save_aggregate(queue)
         await _index_next_benefits(work, act)
     return act
 
@@ -101,19 +107,45 @@ async def _index_if_files_have_changed(work: UnitOfWork, act: str) -> str:
 async def _index_next_benefits(work: UnitOfWork, act: str) -> None:
     """Work from the queue and all stored figures, so that the order and repetition of events do not matter."""
     queue = await load_indexation_queue(work, act)
+    if has_batch_in_commit(work, queue):
+        return
     rows = await work.load_events(build_subject_id_for_reference_amounts(act))
     if len(rows) > queue.entries:
         queue.count_figures(len(rows))
-    entered, changed = collect_reference_amounts(rows), 0
-    async for case, entitlement in iter_entitlements_with_cases(work, queue.list_outdated_applications()):
+    entered = collect_reference_amounts(rows)
+    for chunk in split_into_chunks(queue.list_outdated_applications()):
+        if await _are_all_still_waiting(work, chunk, entered):
+            queue.keep_benefits(tuple(chunk))
+        elif await _index_chunk(work, queue, chunk, entered):
+            break
+    work.save_aggregate(queue)
+
+
+async def _are_all_still_waiting(
+    work: UnitOfWork, applications: Sequence[UUID], entered: OperatorEnteredReferenceAmounts
+) -> bool:
+    """An unrelated figure takes one commit through the whole queue. A rehearsal leaves it no keys or versions to keep."""
+    rehearsal = work.begin_rehearsal()
+    async for case, entitlement in iter_entitlements_with_cases(rehearsal, applications):
+        has_changed, is_waiting = await _index_benefit(rehearsal, case, entitlement, entered)
+        if has_changed or not is_waiting:
+            return False
+    return True
+
+
+async def _index_chunk(
+    work: UnitOfWork, queue: IndexationQueue, applications: Sequence[UUID], entered: OperatorEnteredReferenceAmounts
+) -> bool:
+    """Return whether any benefit has changed."""
+    has_any_changed = False
+    async for case, entitlement in iter_entitlements_with_cases(work, applications):
         has_changed, is_waiting = await _index_benefit(work, case, entitlement, entered)
+        has_any_changed |= has_changed
         if is_waiting:
             queue.add_benefit(case.application, queue.entries)
         else:
             queue.remove_benefit(case.application)
-        if (changed := changed + has_changed) == MAX_BENEFITS_INDEXED_PER_COMMIT:
-            break
-    work.save_aggregate(queue)
+    return has_any_changed
 
 
 async def _index_benefit(

@@ -37,6 +37,11 @@ class IndexationQueue(Aggregate):
         application: UUID
         entries: int
 
+    class BenefitsKept(Aggregate.Event):
+        """The counted figures change none of these benefits, so they go on waiting."""
+
+        applications: tuple[UUID, ...]
+
     class BenefitDequeued(Aggregate.Event):
         application: UUID
 
@@ -63,6 +68,10 @@ class IndexationQueue(Aggregate):
     @event(BenefitQueued)
     def add_benefit(self, application: UUID, entries: int) -> None:
         self.waiting[application] = entries
+
+    @event(BenefitsKept)
+    def keep_benefits(self, applications: tuple[UUID, ...]) -> None:
+        self.waiting.update(dict.fromkeys(applications, self.entries))
 
     @event(BenefitDequeued)
     def remove_benefit(self, application: UUID) -> None:
@@ -99,5 +108,6 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "indexation.figures-counted": IndexationQueue.FiguresCounted,
     "indexation.files-changed": IndexationQueue.FilesChanged,
     "indexation.added": IndexationQueue.BenefitQueued,
+    "indexation.kept": IndexationQueue.BenefitsKept,
     "indexation.removed": IndexationQueue.BenefitDequeued,
 }

@@ -33,6 +33,7 @@ from shared.case.money.list_benefits import list_recalculations_of_list
 from shared.case.money.recalculations import get_benefit_of_list
 from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.people import ListRecalculated, PeopleProposed, PeopleRecalculated, part_of
+from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 
@@ -45,7 +46,6 @@ async def change_sum_of_list(work: UnitOfWork, case: Case, gives: Giving, by: UU
         gives = max(gives, payment.get_benefit(case), key=_get_sum)
     if gives == present:
         raise PaidListNotLowered
-    shares = [] if payment.paid_at else await _load_separate_shares(work, case)
     added = Decimal(0)
     if not payment.paid_at:
         if (due := await calculate_recipient_list_payment(work, case)) is None:
@@ -55,7 +55,8 @@ async def change_sum_of_list(work: UnitOfWork, case: Case, gives: Giving, by: UU
     work.save_aggregate(payment)
     if budget := get_budget_of_list(case):
         await adjust_money_reserved_in_budgets(work, case.application, gives, {}, {budget: added}, may_overdraw=True)
-    await _recalculate_shares(work, case, shares, gives)
+    if not payment.paid_at:
+        await _recalculate_separate_shares(work, case, gives)
 
 
 async def when_paid_list_is_recalculated_then_update_next_batch(work: UnitOfWork, row: EventRow) -> None:
@@ -120,12 +121,14 @@ def _get_sum(gives: Giving) -> Decimal:
     return Decimal(gives.sum)
 
 
-async def _load_separate_shares(work: UnitOfWork, case: Case) -> list[Entitlement]:
+async def _recalculate_separate_shares(work: UnitOfWork, case: Case, gives: Giving) -> None:
     batches = [part_of(case.application, part) for part in range(1, _count_batches(case) + 1)]
     rows = await work.store.pool.fetch(CHANGED_SHARES_SQL, batches)
     streams = sorted(Entitlement.create_id(UUID(row["key"])) for row in rows)
-    await work.prefetch_events((), streams)
-    return [await work.load_aggregate(Entitlement, stream) for stream in streams]
+    async for chunk in iter_releasing_chunks(work, streams):
+        await work.prefetch_events((), chunk)
+        shares = [await work.load_aggregate(Entitlement, stream) for stream in chunk]
+        await _recalculate_shares(work, case, shares, gives)
 
 
 def _count_batches(case: Case) -> int:

@@ -3,6 +3,9 @@
 A correction moves no money by itself, because the new value can be mistyped as easily as the old one.
 """
 
+from collections.abc import Sequence
+from uuid import UUID
+
 from services.commission.benefits.entitlement import indexation
 from services.commission.benefits.entitlement.payment_handlers import (
     iter_entitlements_with_cases,
@@ -15,6 +18,7 @@ from services.commission.decisions.review.refusals import NoBenefitToRaise
 from services.commission.decisions.review.review import load_review
 from shared.case.loading import load_case
 from shared.identity.roles import Role
+from shared.kernel.commands.chunks import split_into_chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.web.commands import ActorContext
@@ -40,19 +44,25 @@ async def raise_next_benefits(work: UnitOfWork, provider: str) -> str:
     queue = await _load_queue(work, provider)
     if not queue.waiting or indexation.has_batch_in_commit(work, queue):
         return provider
-    taken = raised = 0
-    async for case, entitlement in iter_entitlements_with_cases(work, queue.waiting):
-        changes = (await load_review(work, case)).indexations
-        for change in changes:
-            work.record_integration_event(case.subject, await indexation.apply_recalculation(work, entitlement, change))
-            await reapply_reasons_to_stop_benefit(work, case, entitlement)
-        taken += 1
-        raised += bool(changes)
-        if raised == indexation.MAX_BENEFITS_INDEXED_PER_COMMIT:
+    taken = 0
+    for chunk in split_into_chunks(queue.waiting):
+        taken += len(chunk)
+        if await _raise_chunk(work, chunk):
             break
     queue.take_benefits(taken)
     work.save_aggregate(queue)
     return provider
+
+
+async def _raise_chunk(work: UnitOfWork, applications: Sequence[UUID]) -> bool:
+    """Return whether any benefit was raised."""
+    has_raised = False
+    async for case, entitlement in iter_entitlements_with_cases(work, applications):
+        for change in (await load_review(work, case)).indexations:
+            work.record_integration_event(case.subject, await indexation.apply_recalculation(work, entitlement, change))
+            await reapply_reasons_to_stop_benefit(work, case, entitlement)
+            has_raised = True
+    return has_raised
 
 
 async def _load_queue(work: UnitOfWork, provider: str) -> CorrectionQueue:
