@@ -1,10 +1,13 @@
 """Background loops do little for a commit that is not theirs, and less under load or at rest."""
 
 import asyncio
+from dataclasses import replace
+from functools import partial
 from unittest.mock import AsyncMock
 
 import pytest
 
+from shared.kernel.node import ServiceNode
 from shared.kernel.projections.runner import run_projections
 from shared.kernel.store.event_store import (
     ALL_EVENTS_FILTER,
@@ -19,7 +22,18 @@ from shared.kernel.subscriptions import pacing, subscription
 from shared.kernel.subscriptions.notify import sleep_longer_while_idle
 from tests.kernel.loan_projection import LOANS, build_projector, has_renewals, record_loan_opened, record_loan_renewed
 from tests.kernel.processes import connect_processes
-from tests.kernel.samples import append_rows, build_foreign_event, build_row, is_caught_up
+from tests.kernel.samples import (
+    CLERK,
+    append_rows,
+    build_foreign_event,
+    build_loan_service,
+    build_row,
+    is_caught_up,
+    open_loan,
+    renew_loan,
+)
+from tests.kernel.stream_projection import LOAN_STREAMS, open_or_renew_loan
+from tests.support.stores import FixedClock
 from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually, run_in_background
 
 FOREVER_SECONDS = 3600
@@ -118,6 +132,23 @@ class TestPacing:
         monkeypatch.setattr(pacing, "monotonic", lambda: 103.0)
         await pacer.pause_after_batch(0)
         assert wait.await_count == 2
+
+    async def test_only_a_command_that_changes_rows_ends_the_pause_after_domain_events(
+        self, store: EventStore, vault: KeyVault, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        for name, seconds in {"MAX_PAUSE": FOREVER_SECONDS, "WAIVED_PAUSES": 0, "MIN_PAUSE": FOREVER_SECONDS}.items():
+            monkeypatch.setattr(pacing, f"{name}_SECONDS", seconds)
+        openings = replace(LOAN_STREAMS, is_relevant=lambda row: row.type == "loan.opened")
+        node = ServiceNode(build_loan_service(), store, vault, FixedClock(), projections=(openings,))
+        await open_or_renew_loan(store, vault, "abai")
+        pause = asyncio.create_task(
+            pacing.BatchPacer(store, reads_domain_events=True).pause_after_batch(FOREVER_SECONDS)
+        )
+        await node.execute_command(partial(renew_loan, title="abai"), CLERK)
+        await asyncio.sleep(0.01)
+        assert not pause.done()
+        await node.execute_command(partial(open_loan, title="shakarim"), CLERK)
+        await asyncio.wait_for(pause, TEST_TIMEOUT_SECONDS)
 
     async def test_reader_in_another_process_ends_the_pause(
         self, store: EventStore, second_process_store: EventStore, vault: KeyVault, monkeypatch: pytest.MonkeyPatch
