@@ -276,7 +276,7 @@ async def _save_snapshot(tools: PostgresTools, snapshot: DatabaseSnapshot, docum
         options += ("--exclude-table-data=public.documents", f"--exclude-table={RESTORE_GUARD_TABLE}")
     dump = _dump_database(tools, snapshot.name, documents.staging, documents.public_keys, *options)
     if has_day_files:
-        await documents.save(snapshot)
+        await documents.save(snapshot, dump)
     return dump
 
 

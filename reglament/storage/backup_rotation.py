@@ -23,6 +23,7 @@ from reglament.storage.backup import (
     require_installation,
 )
 from reglament.storage.backup_encryption import BackupOrRestoreError, add_encrypted_suffix
+from reglament.storage.day_files import DAY_FILE_PATTERN
 from reglament.storage.home_folder import write_owner_only_file
 
 FOLDER_NAME_FORMAT = "reglament-%Y%m%dT%H%M%SZ"
@@ -31,6 +32,8 @@ BACKUP_OWNER_ID_FILE = "rotated-by"
 """The file in a backup that identifies the installation allowed to delete it. A backup without this file is never deleted."""
 BACKUP_OWNER_KEY_FILE = "backup-series"
 """The file with the random secret from which the id in `BACKUP_OWNER_ID_FILE` is derived."""
+DAY_COUNT_FILE = "day-count"
+"""How many files of documents the backup had. Their lists may be encrypted, and the server cannot read those."""
 MACHINE_ID_FILE = Path("/etc/machine-id")
 FOREIGN_BACKUPS_WARNING = """\
 warning: {folder} also holds backups of another installation, or of this one before it was restored or moved.
@@ -60,10 +63,13 @@ async def create_backup_and_delete_oldest(
         try:
             (new / BACKUP_OWNER_ID_FILE).write_text(owner)
             files = await create_backup(home, new, encrypt_to=encrypt_to, earlier=finished)
+            write_owner_only_file(new / DAY_COUNT_FILE, str(_count_day_files(new)))
         except BaseException:
             if not _has_all_backup_files(new):
                 _delete_backup(new)
             raise
+        for backup in filter(_has_lost_day_files, finished):
+            sys.stderr.write(f"warning: {backup} has lost files of documents, and does not count as complete\n")
         delete_old_backups(new, keep)
         if others := [
             backup
@@ -144,8 +150,21 @@ def _read_owning_installation_id(backup: Path) -> bytes | None:
 
 def _has_all_backup_files(backup: Path) -> bool:
     """Return True if no file of a full backup is missing or empty. Only a demo has a dump of its clock."""
+    if _has_lost_day_files(backup):
+        return False
     required = [file for file in list_backup_files(backup) if file.stem != "demonstration"]
     return all(_is_non_empty_file(file) or _is_non_empty_file(add_encrypted_suffix(file)) for file in required)
+
+
+def _count_day_files(backup: Path) -> int:
+    return sum(bool(DAY_FILE_PATTERN.fullmatch(path.name)) for path in list_document_files(backup))
+
+
+def _has_lost_day_files(backup: Path) -> bool:
+    try:
+        return _count_day_files(backup) < int((backup / DAY_COUNT_FILE).read_text())
+    except (OSError, ValueError):  # An earlier release wrote no count.
+        return False
 
 
 def _did_backup_run_to_end(backup: Path) -> bool:
@@ -166,6 +185,7 @@ def _delete_backup(backup: Path) -> None:
                 add_encrypted_suffix(file).unlink(missing_ok=True)
                 with suppress(OSError):
                     file.parent.rmdir()
+    (backup / DAY_COUNT_FILE).unlink(missing_ok=True)
     (backup / BACKUP_OWNER_ID_FILE).unlink(missing_ok=True)
     for folder in (backup / STAGING_FOLDER, backup):
         with suppress(OSError):

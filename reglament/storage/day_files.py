@@ -6,6 +6,7 @@ The name has all that is needed to share and check a file, because a server cann
 Why: docs/decisions/0049-back-up-each-document-once.md
 """
 
+import hashlib
 import os
 import re
 import shutil
@@ -24,7 +25,8 @@ UNFINISHED_DAY_FILE = "day.new"
 RESTORE_GUARD_TABLE = "public.restore_with_reglament_1_2_or_later"
 """A dump with day files cannot be loaded until this table exists."""
 DAY_LIST_SUFFIX = ".documents"
-"""The file with this suffix, beside a service's dump, lists the labels of its day files."""
+"""The file with this suffix, beside a service's dump, lists the labels of its day files, with a checksum."""
+DUMP_START_BYTES = 200
 READ_BYTES = 2**18
 BYTES_PER_MEGABYTE = 1_000_000
 
@@ -72,7 +74,7 @@ def list_day_files(folder: Path, service: str) -> list[DayFile]:
     return [
         DayFile(path, name["label"], int(name["size"]), int(name["crc"], 16))
         for path in sorted(folder.glob(f"{service}.*"))
-        if (name := DAY_FILE_PATTERN.fullmatch(path.name))
+        if (name := DAY_FILE_PATTERN.fullmatch(path.name)) and path.exists()
     ]
 
 
@@ -81,6 +83,12 @@ def list_document_paths(folder: Path, service: str) -> list[Path]:
     day_list = service + DAY_LIST_SUFFIX
     others = [folder / name for name in (day_list, day_list + ENCRYPTED_SUFFIX, UNFINISHED_DAY_FILE)]
     return [*(file.path for file in list_day_files(folder, service)), *others]
+
+
+def compute_list_checksum(dump: Path, labels: list[str]) -> str:
+    """Tie a list to its dump, whose first bytes differ in every backup."""
+    with dump.open("rb") as file:
+        return hashlib.sha256(file.read(DUMP_START_BYTES) + " ".join(labels).encode()).hexdigest()
 
 
 def flush_to_disk(path: Path) -> None:

@@ -26,6 +26,7 @@ from reglament.storage.day_files import (
     DAY_LIST_SUFFIX,
     UNFINISHED_DAY_FILE,
     DayFile,
+    compute_list_checksum,
     list_day_files,
     list_document_paths,
 )
@@ -76,7 +77,7 @@ class DocumentBackup:
     uses_day_files: bool
     _file_names: set[str] = field(default_factory=set)
 
-    async def save(self, snapshot: DatabaseSnapshot) -> None:
+    async def save(self, snapshot: DatabaseSnapshot, dump: Path) -> None:
         """Write or share a service's day files, and list them. Raises BackupOrRestoreError or OSError."""
         days = await self._list_days(snapshot)
         known = {file.label: file for file in list_day_files(self.earlier[0], snapshot.name)}
@@ -94,8 +95,9 @@ class DocumentBackup:
                 progress.done = done_bytes // BYTES_PER_MEGABYTE
                 await asyncio.sleep(0)  # A request to stop takes effect here.
         day_list = self._locate_day_list(self.staging, snapshot.name)
-        labels = json.dumps([day.label for day in days], indent=0)
-        write_backup_file(BytesIO(labels.encode()), day_list, self.public_keys)
+        labels = [day.label for day in days]
+        content = json.dumps({"labels": labels, "checksum": compute_list_checksum(dump, labels)}, indent=0)
+        write_backup_file(BytesIO(content.encode()), day_list, self.public_keys)
         self._file_names.add(day_list.name)
 
     def delete_replaced_files(self, services: Sequence[str]) -> None:

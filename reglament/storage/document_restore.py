@@ -4,6 +4,7 @@ import asyncio
 import json
 import sys
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
@@ -16,6 +17,7 @@ from reglament.storage.day_files import (
     DAY_LIST_SUFFIX,
     RESTORE_GUARD_TABLE,
     DayFile,
+    compute_list_checksum,
     list_day_files,
 )
 from reglament.storage.postgres_tools import PSQL_OPTIONS, PostgresTools
@@ -85,10 +87,15 @@ def _read_day_list(backup: BackupFolder, service: str) -> set[str]:
         return set()
     name = f"services/{service}{DAY_LIST_SUFFIX}"
     backup.require_intact_files([name])
-    try:
-        return set(json.loads(backup.read_file(name)))
-    except (ValueError, TypeError):
-        raise BackupOrRestoreError(f"{backup.locate_file(name)} is damaged; use another copy of the backup") from None
+    with suppress(ValueError, TypeError, KeyError):
+        listed = json.loads(backup.read_file(name))
+        if listed["checksum"] == compute_list_checksum(
+            backup.locate_file(f"services/{service}.dump"), listed["labels"]
+        ):
+            return set(listed["labels"])
+    raise BackupOrRestoreError(
+        f"{backup.locate_file(name)} is damaged, or belongs to another dump; use another copy of the whole backup"
+    )
 
 
 def _list_newest_labels(folder: Path, service: str) -> set[str]:

@@ -301,3 +301,25 @@ async def test_restore_that_knows_no_day_files_fails(office: Office) -> None:
     await office.query("create database earlier_release")
     with pytest.raises(BackupOrRestoreError, match="restore_with_reglament_1_2_or_later"):
         backup.restore_dump("services/intake.dump", await PostgresTools.choose(office.postgres), "earlier_release")
+
+
+async def test_list_of_another_backup_is_refused(office: Office) -> None:
+    key = office.folder / "key"
+    keys = (create_key_file(key),)
+    older = await office.back_up("older", keys=keys)
+    await office.upload(3, "2020-03-03 12:00Z")
+    newer = await office.back_up("newer", keys=keys)
+    (older / "services/intake.documents.age").replace(newer / "services/intake.documents.age")
+    with pytest.raises(BackupOrRestoreError, match="belongs to another dump"):
+        await find_intact_day_files(BackupFolder.open(newer, key), "intake")
+    assert len(await find_intact_day_files(BackupFolder.open(newer, key, skips_damaged_documents=True), "intake")) == 3
+
+
+async def test_backup_that_lost_a_day_replaces_no_complete_one(
+    office: Office, capsys: pytest.CaptureFixture[str]
+) -> None:
+    complete, damaged = [await office.rotate(day, keep=2) for day in (1, 2)]
+    list_day_files(damaged / "services", "intake")[0].path.unlink()
+    await office.rotate(3, keep=2)
+    assert f"{damaged} has lost files" in capsys.readouterr().err
+    await office.require_restorable(complete)
