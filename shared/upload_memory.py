@@ -65,7 +65,14 @@ class _Upload:
         return message
 
     async def _receive_part_of_large_body(self) -> Message:
-        """A sender that falls silent is given up, so that it does not keep the others waiting."""
+        try:
+            await self._wait_for_room()
+        except TimeoutError:
+            await self._discard_rest()
+            raise
+        return await self._receive_unless_silent()
+
+    async def _wait_for_room(self) -> None:
         memory = self.memory
         async with asyncio.timeout(MAX_WAIT_SECONDS):
             while memory.held_bytes >= memory.max_bytes and memory.exceeding is not self:
@@ -73,5 +80,16 @@ class _Upload:
                     memory.exceeding = self
                 else:
                     await memory.released.wait()
+
+    async def _discard_rest(self) -> None:
+        """A client that is still sending would not see the refusal."""
+        received = self.size
+        while self.has_more and received <= self.max_kept_bytes:
+            message = await self._receive_unless_silent()
+            received += len(message.get("body", b""))
+            self.has_more = message.get("more_body", False)
+
+    async def _receive_unless_silent(self) -> Message:
+        """A sender that falls silent is given up, so that it does not keep the others waiting."""
         async with asyncio.timeout(MAX_SILENCE_SECONDS):
             return await self.receive()

@@ -2,10 +2,13 @@
 
 import asyncio
 
+import httpx
 import pytest
+from fastapi import FastAPI
 
 from shared import upload_memory
 from shared.upload_memory import UploadMemory
+from shared.web.body_limit import BodyLimitMiddleware, declare_upload_size_limit
 
 MEGABYTE = bytes(1_000_000)
 
@@ -42,3 +45,20 @@ async def test_silent_sender_does_not_keep_the_others_waiting(monkeypatch: pytes
     )
     assert isinstance(silent, TimeoutError)
     assert isinstance(other, int)
+
+
+async def test_upload_without_room_is_read_to_its_end_and_asked_to_retry(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(upload_memory, "MAX_WAIT_SECONDS", 0)
+    api = FastAPI()
+    api.post("/files", openapi_extra=declare_upload_size_limit(20))(lambda: None)
+    app = BodyLimitMiddleware(api, api)
+    app.upload_memory = UploadMemory(max_bytes=0, exceeding=object())
+    parts = [MEGABYTE] * 5
+
+    async def send_parts():
+        while parts:
+            yield parts.pop()
+
+    async with httpx.AsyncClient(transport=httpx.ASGITransport(app)) as http:
+        response = await http.post("http://test/files", content=send_parts())
+    assert (response.status_code, len(parts), app.upload_memory.held_bytes) == (503, 0, 0)
