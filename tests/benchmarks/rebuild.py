@@ -62,13 +62,17 @@ async def measure_start(release: Path, home: Path) -> StartCost:
 
 
 def read_installation_megabytes(home: Path, pid: int) -> Counter[str]:
-    """Count the anonymous memory of the descendants that use this home, except PostgreSQL."""
+    """Count the anonymous memory of the descendants that use this home, except PostgreSQL.
+
+    A child that has not yet started its own program shares its parent's memory, and is known by the same command line.
+    """
     megabytes = Counter[str]()
     for child in list_process_tree(pid)[1:]:
         with suppress(OSError):  # The process has just exited.
+            command = Path(f"/proc/{child}/cmdline").read_text()
             match = re.search(r"Name:\s+(\S+).*RssAnon:\s+(\d+)", Path(f"/proc/{child}/status").read_text(), re.DOTALL)
             if match and match[1] != "postgres" and bytes(home) in Path(f"/proc/{child}/environ").read_bytes():
-                megabytes[match[1]] += int(match[2]) // 1024
+                megabytes[command] = max(megabytes[command], int(match[2]) // 1024)
     return megabytes
 
 
