@@ -1,6 +1,7 @@
 """An office moves in. The simulated office is used because it is quick to reset and checks its own invariants."""
 
 import json
+from dataclasses import replace
 from decimal import Decimal
 from uuid import UUID
 
@@ -24,6 +25,7 @@ from tests.simulation.inspection import inspect_installation
 from tests.simulation.model.law import CONTRACT_KINDS
 from tests.simulation.moves import Move, format_history
 from tests.simulation.office import COMMISSION, INTAKE, Json, Office
+from tests.simulation.progress import Progress
 from tests.simulation.system import FAILPOINTS
 from tests.simulation.takeover import IMPORTS, build_body, build_running_case, import_rows, reverse_spending
 from tests.simulation.world import PAYMENTS, World
@@ -298,15 +300,16 @@ async def test_family_entered_after_the_income_holds_the_vote_and_gives_a_task(o
     assert await has_task_after(f"{INTAKE}/applications/{case}/corrections", family)
     refusal = CandidateCommand("refuse-service", refuse_application, {})
     assert hold_decisions_until_income_is_corrected(await world.load(world.cases["A"]), [refusal])[0].caution
-    assert await player.play(Move("convene", at="commission A"))
-    assert await player.play(Move("wait", enter={"days": 14}))
-    for command in ("call-roll", "discuss", "propose-help"):
-        assert await player.play(Move(command, at="commission A"))
-    [vote] = await world.fetch_offers("chair", "commission A", lambda name: name == "vote")
-    item = vote["path"].removesuffix("/votes")
+    for command in ("convene", "call-roll", "discuss", "propose-help"):
+        move, offer = await Progress(player).find_next_step(world.cases["A"], (command,))
+        assert await player.play(replace(move, enter=await player.find_accepted_input(move, offer) or {}), offer)
+        await player.play(Move("wait", enter={"days": 14}))
+    [vote] = await world.fetch_offers("chair", "sitting A", lambda name: name == "vote")
+    assert vote["blocked"]["fix"] == "The income must be corrected first."
+    item = vote["href"].removesuffix("/votes")
     table = f"{item.partition('/items/')[0]}/results", {"items": [{"application": case, "votes": "for"}]}
     for actor, route, body in (
-        ("chair", vote["path"], {"choice": "for"}),
+        ("chair", f"{item}/votes", {"choice": "for"}),
         ("official", f"{item}/decision", {"reasons": "Text"}),
         ("official", *table),
     ):

@@ -14,6 +14,8 @@ class HouseholdUnknown(Refused):
 class IncomeMissesMembers(Refused):
     """The income was calculated before the family was entered. A vote waits for its correction."""
 
+    is_temporary = True
+
 
 def find_outdated_income_step(case: Case) -> ProcedureStep | None:
     """Return the step whose income counts fewer people than the family has now, while it can be corrected."""
