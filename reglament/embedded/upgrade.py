@@ -8,6 +8,8 @@ from datetime import timedelta
 from pathlib import Path
 from typing import TypedDict
 
+from asyncpg import InsufficientPrivilegeError
+
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import PostgresCluster, get_database_name, get_owner_role
 from deploy.postgres.requirements import require_connection
@@ -58,6 +60,10 @@ async def prepare_upgrade(home: Path, *, discard: bool = False) -> dict[str, Ser
             for service in SERVICES:
                 await _add_triggers(cluster, service)
             return {service: await _prepare_service(logins, service, discard) for service in SERVICES}
+        except InsufficientPrivilegeError as error:
+            raise RequirementsNotMet(
+                f"PostgreSQL refused: {error.args[0]}. After a restore, start the installation first."
+            ) from None
         except CONNECTION_ERRORS as error:
             raise RequirementsNotMet(
                 f"The connection to PostgreSQL was lost ({type(error).__name__}). Run the command again."

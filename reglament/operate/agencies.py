@@ -34,6 +34,13 @@ def _require_valid_agency_name(name: str) -> str:
     return name
 
 
+def _parse_other_clients(values: list[str] | None) -> dict[str, list[str]]:
+    if not values:
+        return {}
+    _require_utf8_argument(text := " ".join(values))
+    return {"other_clients": text.replace(",", " ").split()}
+
+
 def _require_utf8_argument(text: str | None) -> str | None:
     """Reject an argument that is not valid UTF-8. Python turns such bytes into surrogates, which a JSON request cannot hold."""
     if text and re.search("[\ud800-\udfff]", text):
@@ -89,10 +96,9 @@ IssuerOption = Annotated[
 ]
 AudienceOption = Annotated[str | None, typer.Option(help="With the right portal: the audience of those tokens.")]
 OtherClientsOption = Annotated[
-    str | None,
+    list[str] | None,
     typer.Option(
         metavar="ID,ID",
-        callback=_require_utf8_argument,
         help="With the right portal: its other client ids, which those tokens may name in azp. An empty text removes them.",
     ),
 ]
@@ -131,7 +137,7 @@ def add_agency(
     body = _omit_unset_options(name=name, title=name if title is None else title, ground=ground, rights=right)
     body |= _omit_unset_options(procedures=procedure, questions=question, hook=hook, kafka=kafka, iin_claim=iin_claim)
     body |= _omit_unset_options(issuer=issuer, audience=audience, keys=_read_json_web_key_set(keys))
-    body |= {} if other_clients is None else {"other_clients": other_clients.replace(",", " ").split()}
+    body |= _parse_other_clients(other_clients)
     secrets = call_api(lambda client: client.command(AGENCIES_PATH, body))
     print_result(secrets, as_json, lambda _: _format_secrets(f"Added {name}.", secrets))
     if kafka:
@@ -185,7 +191,7 @@ def change_agency(
         iin_claim=iin_claim,
     )
     body |= _omit_unset_options(kafka=kafka, issuer=issuer, audience=audience, keys=_read_json_web_key_set(keys))
-    body |= {} if other_clients is None else {"other_clients": other_clients.replace(",", " ").split()}
+    body |= _parse_other_clients(other_clients)
     body |= {"hook": None} if no_hook else {}
     if not body:
         raise typer.BadParameter("name at least one thing to change, such as --right or --hook")

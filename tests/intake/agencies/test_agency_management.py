@@ -108,7 +108,9 @@ class TestCommandLine:
         }.items():
             result = await run(line)
             assert (result.exit_code, cause in result.stderr) == (2, True), (line, result.stderr)
-        assert (await run(f"{portal} --audience egov --keys {keys} --iin-claim uin --other-clients a,b")).exit_code == 0
+        assert (
+            await run(f"{portal} --audience egov --keys {keys} --iin-claim uin --other-clients a, --other-clients b")
+        ).exit_code == 0
         assert "IIN claim   uin" in (await run("list")).stdout
         listed = (await run("list --all")).stdout
         assert ("first" in listed, "treasury" in listed) == (True, False)
