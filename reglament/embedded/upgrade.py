@@ -50,7 +50,7 @@ async def prepare_upgrade(home: Path, *, discard: bool = False) -> dict[str, Ser
     external = await find_external_postgres(home, may_have_moved=True)
     with (
         open_postgres(home, ignore_host=external is None) as cluster,
-        track_progress("Preparing the upgrade", is_logged=True),
+        track_progress("Discarding the preparation" if discard else "Preparing the upgrade", is_logged=True),
     ):
         await require_connection(cluster)
         if isinstance(cluster, Settings):

@@ -21,6 +21,7 @@ from reglament.storage.day_files import (
     list_day_files,
 )
 from reglament.storage.postgres_tools import PSQL_OPTIONS, PostgresTools
+from shared.contracts.services import SERVICES
 from shared.progress import track_progress
 
 MAX_DUMP_CONTENTS_BYTES = 2_000_000
@@ -31,6 +32,20 @@ DAMAGED_DOCUMENTS_ADVICE = (
 )
 LOST_LIST_ADVICE = "With --skip-damaged-documents, the files of documents that are there are restored without this list"
 MAX_NAMED_FILES = 10
+
+
+async def find_all_intact_day_files(backup: BackupFolder) -> dict[str, list[DayFile]]:
+    """Report every service's damage in one error, because the operator decides by it whether to accept the loss."""
+    files_by_service = {}
+    errors = []
+    for service in SERVICES:
+        try:
+            files_by_service[service] = await find_intact_day_files(backup, service)
+        except BackupOrRestoreError as error:
+            errors.append(str(error))
+    if errors:
+        raise BackupOrRestoreError("\n".join(errors))
+    return files_by_service
 
 
 async def find_intact_day_files(backup: BackupFolder, service: str) -> list[DayFile]:
@@ -67,7 +82,7 @@ async def lift_restore_guard(backup: BackupFolder, service: str, tools: Postgres
 
 async def load_day_files(backup: BackupFolder, files: Sequence[DayFile], tools: PostgresTools, database: str) -> None:
     """Add the documents to a database whose dump has been restored. Raises BackupOrRestoreError."""
-    for file in _track_files("Restoring documents", files):
+    for file in _track_files(f"Restoring documents into {database}", files):
         write_rows = partial(backup.copy_content, file.path)
         try:
             tools.run("psql", database, *PSQL_OPTIONS, f"--command={LOAD_DAY_SQL}", write_input=write_rows)

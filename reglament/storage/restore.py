@@ -24,7 +24,12 @@ from reglament.storage import stores
 from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES, are_secrets_intact, record_backup_completed
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
-from reglament.storage.document_restore import find_intact_day_files, lift_restore_guard, load_day_files
+from reglament.storage.document_restore import (
+    find_all_intact_day_files,
+    find_intact_day_files,
+    lift_restore_guard,
+    load_day_files,
+)
 from reglament.storage.external_postgres import (
     claim_databases_for_installation,
     find_external_postgres,
@@ -262,7 +267,7 @@ async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, file
     _require_same_database_prefix(backup, cluster)
     tools = await PostgresTools.choose_and_warn(cluster)
     async with _drop_databases_on_failure(cluster):
-        day_files = {service: await find_intact_day_files(backup, service) for service in SERVICES}
+        day_files = await find_all_intact_day_files(backup)
         await stores.create_databases(cluster)
         with track_progress("Restoring", len(files), "databases") as progress:
             for name, file in files.items():

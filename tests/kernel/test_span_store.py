@@ -153,3 +153,9 @@ def test_buffer_drops_its_oldest_spans():
     buffer, first = SpanBuffer(SpanStoreLimits()), build_span()
     add_spans(buffer, [first, *[build_span()] * MAX_BUFFERED_SPANS])
     assert (len(spans := buffer.take_all()), first in spans) == (MAX_BUFFERED_SPANS, False)
+
+
+def test_bad_limit_of_the_sdk_is_named_at_the_start(monkeypatch):
+    monkeypatch.setenv("OTEL_ATTRIBUTE_VALUE_LENGTH_LIMIT", "4k")
+    with pytest.raises(ConfigurationError, match="OTEL_ATTRIBUTE_VALUE_LENGTH_LIMIT"), record_spans(None):
+        pass

@@ -27,7 +27,7 @@ from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.backup_rotation import create_backup_and_delete_oldest
 from reglament.storage.day_files import DayFile, list_day_files
 from reglament.storage.document_backup import is_due_for_rereading
-from reglament.storage.document_restore import find_intact_day_files, load_day_files
+from reglament.storage.document_restore import find_all_intact_day_files, find_intact_day_files, load_day_files
 from reglament.storage.home import InstallationHome
 from reglament.storage.postgres_tools import PostgresTools
 from shared import progress
@@ -323,3 +323,13 @@ async def test_backup_that_lost_a_day_replaces_no_complete_one(
     await office.rotate(3, keep=2)
     assert f"{damaged} has lost files" in capsys.readouterr().err
     await office.require_restorable(complete)
+    (damaged / "services/commission.documents").unlink()
+    with pytest.raises(BackupOrRestoreError, match=r"(?s)intake\.2020-03-01.*commission\.documents"):
+        await find_all_intact_day_files(BackupFolder(damaged))
+
+
+async def test_renamed_backup_is_repaired_too(office: Office) -> None:
+    kept = (await office.rotate(1, keep=1)).rename(office.folder / "before-the-upgrade")
+    change_one_bit(list_days(kept)[0])
+    await office.rotate(2, keep=1)
+    await office.require_restorable(kept)
