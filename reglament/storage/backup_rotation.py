@@ -56,18 +56,15 @@ async def create_backup_and_delete_oldest(
             raise BackupOrRestoreError(f"{new} exists already; try again in a second")
         earlier = [backup for backup in _list_backups(folder) if _read_owning_installation_id(backup) == owner.encode()]
         finished = [backup for backup in earlier if _did_backup_run_to_end(backup)]
-        renamed = [
-            backup
-            for backup in sorted(folder.iterdir())
-            if backup not in earlier and _read_owning_installation_id(backup) == owner.encode()
-        ]
         for backup in earlier:
             if os.access(backup / STAGING_FOLDER, os.F_OK) and not _has_all_backup_files(backup):
                 _delete_backup(backup)  # A killed backup may take the room that this one needs.
         new.mkdir(mode=0o700)
         try:
             (new / BACKUP_OWNER_ID_FILE).write_text(owner)
-            files = await create_backup(home, new, encrypt_to=encrypt_to, earlier=[*finished, *renamed])
+            files = await create_backup(
+                home, new, encrypt_to=encrypt_to, earlier=[*finished, *_list_renamed_backups(folder, owner)]
+            )
             write_owner_only_file(new / DAY_COUNT_FILE, str(_count_day_files(new)))
         except BaseException:
             if not _has_all_backup_files(new):
@@ -144,6 +141,12 @@ def _list_backups(folder: Path) -> list[Path]:
     """Return the subfolders that are named like a backup, newest first."""
     named = [path for path in folder.iterdir() if FOLDER_NAME_PATTERN.fullmatch(path.name)]
     return sorted((path for path in named if path.is_dir() and not path.is_symlink()), reverse=True)
+
+
+def _list_renamed_backups(folder: Path, owner: str) -> list[Path]:
+    """These are no longer rotated, but still share the files of documents."""
+    others = (path for path in sorted(folder.iterdir()) if not FOLDER_NAME_PATTERN.fullmatch(path.name))
+    return [path for path in others if _read_owning_installation_id(path) == owner.encode()]
 
 
 def _read_owning_installation_id(backup: Path) -> bytes | None:
