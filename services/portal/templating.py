@@ -3,10 +3,8 @@
 from collections.abc import Callable, Mapping, MutableMapping
 from functools import cache
 from pathlib import Path
-from types import MethodType
 
 from jinja2 import Environment, FunctionLoader, Undefined
-from jinja2.runtime import Context, Macro
 from markupsafe import Markup, escape
 
 from services.portal.static_files import read_minified
@@ -15,23 +13,8 @@ TEMPLATES_DIR = Path(__file__).with_name("templates")
 DICT_ATTRIBUTE_NAMES = frozenset(dir(dict))
 
 
-class _DirectCallContext(Context):
-    """Calls macros and methods directly. Jinja would first inspect each to see whether it asks for the context."""
-
-    def call(self, function: Callable[..., object], /, *args: object, **kwargs: object) -> object:
-        kind = type(function)
-        if kind is not MethodType and kind is not Macro:
-            return super().call(function, *args, **kwargs)
-        if kwargs:  # Jinja adds these two inside loops and blocks.
-            kwargs.pop("_loop_vars", None)
-            kwargs.pop("_block_vars", None)
-        return function(*args, **kwargs)
-
-
 class _JsonEnvironment(Environment):
     """Looks up `a.b` in a dict directly. Jinja would first try an attribute, and catch an exception for every value."""
-
-    context_class = _DirectCallContext
 
     def make_globals(self, d: MutableMapping[str, object] | None) -> MutableMapping[str, object]:
         """Every page and import copies its globals, which is slow with Jinja's ChainMap."""

@@ -125,7 +125,8 @@ class WatchedConnection(asyncpg.Connection):
     async def _introspect_types(self, typeoids: Collection[int], timeout: float | None) -> Any:  # noqa: ASYNC109 - asyncpg's signature
         """Look up built-in types, such as `uuid[]`, once per process. asyncpg would ask on every connection.
 
-        That query takes longer than connecting, and leaves 2 MB of catalogue in the server's session.
+        That query takes longer than connecting, and leaves 1.5 MB of catalogue in the server's session. Over all
+        connections, that is a tenth of an embedded installation's memory.
         """
         look_up = super()._introspect_types  # type: ignore[misc]
         if max(typeoids) >= FIRST_CUSTOM_TYPE_OID:
