@@ -16,7 +16,14 @@ COPIES_PER_TRANSACTION = 10
 LIST_ENDED_CASES_SQL = """select array_agg(subject) from views.register
   where outcome in ('granted', 'refused') and provider = 'sozak-social'"""
 EVENT_COLUMNS = "tx, id, stream, version, subject, type, data, meta, at, origin"
-EMPTIED_COLUMNS = {("cabinet", "state"), ("cabinet", "messages"), ("docket", "shown")}
+EMPTIED_COLUMNS = {
+    ("cabinet", "state"),
+    ("cabinet", "messages"),
+    ("docket", "shown"),
+    ("entitlements", "due"),
+    ("entitlements", "sums"),
+}
+"""Nothing is due on a copy, because a pay list would open it."""
 COPIES_SQL = (
     "(select copy, lpad(to_hex(copy * $3::bigint), 8, '0') as prefix from generate_series($1::int, $2::int) copy) c"
 )

@@ -1,6 +1,5 @@
 """Bounds the memory of work on many cases, such as a pay list: they are loaded, decided and released a few at a time."""
 
-import asyncio
 from collections.abc import AsyncIterator, Iterator, Sequence
 from typing import TypeVar
 
@@ -21,8 +20,8 @@ async def iter_releasing_chunks(work: UnitOfWork, items: Sequence[ItemT]) -> Asy
     The work remains one commit with all its version checks. Keep only ids and values beyond a chunk. A later load
     returns a new object, which includes the queued events.
     """
+    work.gives_way = True
     for chunk in split_into_chunks(items):
         kept = work.list_loaded_names()
         yield chunk
         await work.release_loaded(work.list_loaded_names() - kept)
-        await asyncio.sleep(0)  # let requests run in between

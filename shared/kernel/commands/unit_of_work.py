@@ -4,6 +4,7 @@ Handlers load aggregates, decide and save. The service's `publish` function tran
 integration events, which are written in the same transaction.
 """
 
+import asyncio
 import json
 from collections.abc import Awaitable, Callable, Iterable, Sequence, Set
 from copy import deepcopy
@@ -102,6 +103,7 @@ class UnitOfWork:
     - `loaded_subjects`: objects built from integration events, such as cases, keyed by id.
     - `read_scope`: what this request's other reads and dry runs have loaded. With it, nothing can be committed.
     - `checks_before_release`: checks that need the loaded cases, and so cannot wait for the end of work in chunks.
+    - `gives_way`: let other requests run before each load, as long work must. A page needs dozens of turns of the event loop.
     """
 
     store: EventStore
@@ -117,6 +119,7 @@ class UnitOfWork:
     read_scope: ReadScope | None = None
     pending_rows: list[NewEventRow] = field(default_factory=list)
     checks_before_release: list[Callable[[], Awaitable[None]]] = field(default_factory=list)
+    gives_way: bool = False
     _released: set[str] = field(default_factory=set)
     _rows_before_rehearsal: Sequence[NewEventRow] = ()
     _consistency_token: str = ""
@@ -138,6 +141,8 @@ class UnitOfWork:
 
     async def find_aggregate(self, cls: type[AggregateT], stream: str) -> AggregateT | None:
         """Return the aggregate of this stream, or None if the stream has no events."""
+        if self.gives_way:
+            await asyncio.sleep(0)
         if stream in self._aggregates:
             return cast("AggregateT | None", self._aggregates[stream])
         if stream not in self._prefetched:
@@ -243,6 +248,8 @@ class UnitOfWork:
 
     async def load_events_to_observe(self, subject: str) -> list[EventRow]:
         """Return the events for an entry of `loaded_subjects`. After its release, they include the queued ones."""
+        if self.gives_way:
+            await asyncio.sleep(0)
         rows = await self.load_events(subject)
         if subject in self._released:
             return self._add_queued_rows(self._get_integration_event_stream_name(subject), rows)
