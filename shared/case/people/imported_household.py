@@ -2,7 +2,7 @@
 
 from shared.case.answers import is_past_last_decision
 from shared.case.case import Case
-from shared.case.reports import collect_reports
+from shared.case.reports import collect_reports, does_outcome_affect_later_steps
 from shared.procedure.format import ProcedureStep
 from shared.refusal import Refused
 
@@ -23,7 +23,9 @@ def find_outdated_income_step(case: Case) -> ProcedureStep | None:
         return None
     for code, report in collect_reports(case).items():
         if report.latest.income and report.latest.income.members <= len(case.household):
-            return case.procedure.steps[code][1]
+            step = case.get_current_step("compute-income")
+            if step.code == code and not does_outcome_affect_later_steps(case.procedure, step):
+                return step
     return None
 
 
