@@ -235,7 +235,6 @@ async def test_death_opens_a_review_of_a_sum_that_a_successor_kept(district: Dis
 
 async def test_head_raises_all_benefits_in_batches(district: District, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(chunks, "MAX_CASES_IN_MEMORY", 1)
-    monkeypatch.setattr("shared.kernel.commands.chunks.MAX_CASES_IN_MEMORY", 2)
     await enter_figure(district, "44000.00")
     overpaid = await grant_family(district, 20)
     await enter_figure(district, "34000.00")

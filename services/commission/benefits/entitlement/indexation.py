@@ -87,7 +87,7 @@ async def index_by_figures_in_files(node: ServiceNode) -> None:
         if edition.procedure.gives and any(benefit.indexed for benefit in edition.procedure.gives.what)
     }
     for act in sorted(acts):
-        await node.execute_command(partial(_index_if_files_have_changed, act=act), SYSTEM_ACTOR)
+        await node.execute_command(partial(_index_waiting_benefits, act=act), SYSTEM_ACTOR)
 
 
 def compute_digest_of_figure_files() -> str:
@@ -96,10 +96,11 @@ def compute_digest_of_figure_files() -> str:
     return sha256("\n".join(values).encode()).hexdigest()
 
 
-async def _index_if_files_have_changed(work: UnitOfWork, act: str) -> str:
+async def _index_waiting_benefits(work: UnitOfWork, act: str) -> str:
     queue = await load_indexation_queue(work, act)
     if queue.waiting and (digest := compute_digest_of_figure_files()) != queue.files_digest:
         queue.change_files(digest)
+    if queue.waiting:  # This also resumes an indexation whose last event was parked.
         await _index_next_benefits(work, act)
     return act
 
