@@ -17,6 +17,7 @@ SSL_REQUEST = struct.pack("!II", 8, 80877103)
 MESSAGE_HEADER = struct.Struct("!cI")
 """A message's type, and its length without the type."""
 CHANNEL_BINDING_MECHANISM = b"SCRAM-SHA-256-PLUS\0"
+SOCKETS_FOLDER = "/tmp"  # noqa: S108 - TMPDIR may be too long for the path of a socket
 CONNECT_TIMEOUT_SECONDS = 30
 CHUNK_BYTES = 256 * 1024
 
@@ -31,30 +32,29 @@ class TlsTunnel:
     def like(cls, connection: Connection) -> Self | None:
         """Return a tunnel that checks the server's certificate as this connection did, or None if it has no TLS."""
         # asyncpg builds the context from the PGSSL* variables, and has no public way to get it.
-        tls = connection._transport.get_extra_info("sslcontext")
+        tls = connection._transport.get_extra_info("sslcontext")  # type: ignore[attr-defined]
         if tls is None:
             return None
-        host, port = connection._addr
+        host, port = connection._addr  # type: ignore[attr-defined]
         return cls(host, port, tls)
 
     @contextmanager
     def open(self) -> Iterator[str]:
         """Yield the socket's folder, as the host for a program. A thread serves it, because the caller blocks."""
-        with TemporaryDirectory() as folder:
-            is_listening, should_stop = threading.Event(), threading.Event()
-            serving = self._serve(f"{folder}/.s.PGSQL.{self.port}", is_listening, should_stop)
-            thread = threading.Thread(target=asyncio.run, args=(serving,), name="tls-tunnel")
+        with TemporaryDirectory(dir=SOCKETS_FOLDER) as folder, socket.socket(socket.AF_UNIX) as listener:
+            listener.bind(f"{folder}/.s.PGSQL.{self.port}")
+            listener.listen()
+            should_stop = threading.Event()
+            thread = threading.Thread(target=asyncio.run, args=(self._serve(listener, should_stop),), name="tls-tunnel")
             thread.start()
             try:
-                is_listening.wait(CONNECT_TIMEOUT_SECONDS)
                 yield folder
             finally:
                 should_stop.set()
                 thread.join()
 
-    async def _serve(self, path: str, is_listening: threading.Event, should_stop: threading.Event) -> None:
-        with closing(await asyncio.start_unix_server(self._relay, path)):
-            is_listening.set()
+    async def _serve(self, listener: socket.socket, should_stop: threading.Event) -> None:
+        with closing(await asyncio.start_unix_server(self._relay, sock=listener)):
             await asyncio.to_thread(should_stop.wait)
 
     async def _relay(self, from_client: asyncio.StreamReader, to_client: asyncio.StreamWriter) -> None:

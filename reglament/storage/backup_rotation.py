@@ -23,7 +23,7 @@ from reglament.storage.backup import (
     require_installation,
 )
 from reglament.storage.backup_encryption import BackupOrRestoreError, add_encrypted_suffix
-from reglament.storage.day_files import DAY_FILE_PATTERN
+from reglament.storage.day_files import UNFINISHED_DAY_FILE
 from reglament.storage.home_folder import write_owner_only_file
 
 FOLDER_NAME_FORMAT = "reglament-%Y%m%dT%H%M%SZ"
@@ -33,7 +33,7 @@ BACKUP_OWNER_ID_FILE = "rotated-by"
 BACKUP_OWNER_KEY_FILE = "backup-series"
 """The file with the random secret from which the id in `BACKUP_OWNER_ID_FILE` is derived."""
 DAY_COUNT_FILE = "day-count"
-"""How many files of documents the backup had. Their lists may be encrypted, and the server cannot read those."""
+"""How many day files and lists of them the backup had. The lists may be encrypted, and the server cannot read those."""
 MACHINE_ID_FILE = Path("/etc/machine-id")
 FOREIGN_BACKUPS_WARNING = """\
 warning: {folder} also holds backups of another installation, or of this one before it was restored or moved.
@@ -109,7 +109,7 @@ def delete_old_backups(new: Path, keep: int) -> None:
         for backup in _list_backups(new.parent)
         if backup != new and _read_owning_installation_id(backup) == owner
     ]
-    complete = [backup for backup in earlier if _has_all_backup_files(backup)]
+    complete = [backup for backup in earlier if _has_all_backup_files(backup) and not _has_lost_day_files(backup)]
     finished = [backup for backup in earlier if _did_backup_run_to_end(backup)]
     kept = {*complete[: keep - 1], *finished[: keep - 1]}
     for backup in earlier:
@@ -158,14 +158,12 @@ def _read_owning_installation_id(backup: Path) -> bytes | None:
 
 def _has_all_backup_files(backup: Path) -> bool:
     """Return True if no file of a full backup is missing or empty. Only a demo has a dump of its clock."""
-    if _has_lost_day_files(backup):
-        return False
     required = [file for file in list_backup_files(backup) if file.stem != "demonstration"]
     return all(_is_non_empty_file(file) or _is_non_empty_file(add_encrypted_suffix(file)) for file in required)
 
 
 def _count_day_files(backup: Path) -> int:
-    return sum(bool(DAY_FILE_PATTERN.fullmatch(path.name)) for path in list_document_files(backup))
+    return sum(_is_non_empty_file(path) for path in list_document_files(backup) if path.name != UNFINISHED_DAY_FILE)
 
 
 def _has_lost_day_files(backup: Path) -> bool:

@@ -96,7 +96,10 @@ class DocumentBackup:
                 await asyncio.sleep(0)  # A request to stop takes effect here.
         day_list = self._locate_day_list(self.staging, snapshot.name)
         labels = [day.label for day in days]
-        content = json.dumps({"labels": labels, "checksum": compute_list_checksum(dump, labels)}, indent=0)
+        content = json.dumps(
+            {"labels": labels, "checksum": compute_list_checksum(dump, labels), "encrypted": bool(self.public_keys)},
+            indent=0,
+        )
         write_backup_file(BytesIO(content.encode()), day_list, self.public_keys)
         self._file_names.add(day_list.name)
 

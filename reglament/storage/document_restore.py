@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
+from typing import NamedTuple
 
 from deploy.postgres.provision import get_owner_role
 from deploy.postgres.session import open_session
@@ -30,8 +31,17 @@ LOAD_DAY_SQL = "copy documents from stdin (format binary)"
 DAMAGED_DOCUMENTS_ADVICE = (
     "use another copy of the backup, or add --skip-damaged-documents to restore it without the documents of these days"
 )
-LOST_LIST_ADVICE = "With --skip-damaged-documents, the files of documents that are there are restored without this list"
+LOST_LIST_ADVICE = (
+    "With --skip-damaged-documents, the intact files of documents, {intact} of {total}, are restored without it"
+)
 MAX_NAMED_FILES = 10
+
+
+class _DayList(NamedTuple):
+    """If the backup `was_decrypted` with the program `age`, its checksums no longer apply. That program has checked it."""
+
+    labels: set[str]
+    was_decrypted: bool = False
 
 
 async def find_all_intact_day_files(backup: BackupFolder) -> dict[str, list[DayFile]]:
@@ -52,16 +62,18 @@ async def find_intact_day_files(backup: BackupFolder, service: str) -> list[DayF
     """Return the day files that belong to a service's dump. Raises BackupOrRestoreError if one is missing or damaged."""
     folder = backup.path / "services"
     try:
-        labels = _read_day_list(backup, service)
+        labels, was_decrypted = _read_day_list(backup, service)
     except BackupOrRestoreError as error:
         if not backup.skips_damaged_documents:
-            raise BackupOrRestoreError(f"{error}. {LOST_LIST_ADVICE}") from None
+            files = list_day_files(folder, service)
+            advice = LOST_LIST_ADVICE.format(intact=sum(file.is_intact() for file in files), total=len(files))
+            raise BackupOrRestoreError(f"{error}. {advice}") from None
         sys.stderr.write(f"warning: {service} has no readable list of documents, so a missing day goes unnoticed\n")
-        labels = _list_newest_labels(folder, service)
+        labels, was_decrypted = _DayList(_list_newest_labels(folder, service))
     present = [file for file in list_day_files(folder, service) if file.label in labels]
     intact = {}
     for file in _track_files(f"Checking the documents of {service}", present):
-        if file.is_intact():
+        if was_decrypted or file.is_intact():
             intact[file.label] = file
         await asyncio.sleep(0)  # A request to stop takes effect here.
     paths = {file.label: file.path for file in present}
@@ -97,17 +109,19 @@ def _has_day_files(backup: BackupFolder, service: str) -> bool:
     return b"CREATE TABLE public.documents (" in contents and b"COPY public.documents (" not in contents
 
 
-def _read_day_list(backup: BackupFolder, service: str) -> set[str]:
+def _read_day_list(backup: BackupFolder, service: str) -> _DayList:
     if not _has_day_files(backup, service):
-        return set()
+        return _DayList(set())
     name = f"services/{service}{DAY_LIST_SUFFIX}"
     backup.require_intact_files([name])
     with suppress(ValueError, TypeError, KeyError):
         listed = json.loads(backup.read_file(name))
+        if listed["encrypted"] and not backup.secret_keys:
+            return _DayList(set(listed["labels"]), was_decrypted=True)
         if listed["checksum"] == compute_list_checksum(
             backup.locate_file(f"services/{service}.dump"), listed["labels"]
         ):
-            return set(listed["labels"])
+            return _DayList(set(listed["labels"]))
     raise BackupOrRestoreError(
         f"{backup.locate_file(name)} is damaged, or belongs to another dump; use another copy of the whole backup"
     )

@@ -62,7 +62,7 @@ shared:
   DELETE /records/parked/{record}: operator
   POST /records/parked/{record}/retry: operator
   POST /views/{view}/rebuild: operator
-  GET /views/{view}/rebuild: operator
+  GET /views/{view}/rebuild: operator no-example
 
 agencies:
   POST /token: public

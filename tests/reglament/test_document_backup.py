@@ -283,7 +283,7 @@ async def test_progress_counts_the_megabytes_of_documents(office: Office, monkey
     assert [(task.title, task.done, task.total) for task in tasks if task.unit == "MB"] == [
         ("Saving the documents of intake", 3, 3),
         ("Checking the documents of intake", 3, 3),
-        ("Restoring documents", 3, 3),
+        ("Restoring documents into reglament_intake", 3, 3),
     ]
 
 
@@ -333,3 +333,13 @@ async def test_renamed_backup_is_repaired_too(office: Office) -> None:
     change_one_bit(list_days(kept)[0])
     await office.rotate(2, keep=1)
     await office.require_restorable(kept)
+
+
+async def test_backup_that_the_operator_has_decrypted_restores(office: Office) -> None:
+    key = office.folder / "key"
+    backup = BackupFolder.open(await office.back_up("only", keys=(create_key_file(key),)), key)
+    for file in list(backup.path.rglob("*.age")):
+        with file.with_suffix("").open("wb") as plain:
+            backup.copy_content(file, plain)
+        file.unlink()
+    await office.require_restorable(backup.path)

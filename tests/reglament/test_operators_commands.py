@@ -356,7 +356,8 @@ class TestBackupAndRestore:
         assert demo.run("policy", "set", "karaganda-region", "four-eyes", "off").returncode == 0
         assert demo.run("verify").returncode == 0  # It waits until the other services have the new events.
         dump = Path(demo.run("backup", str(tmp_path / "series"), "--keep", "1").stdout.splitlines()[0])
-        shutil.copy(backup / "services" / "intake.dump", dump)
+        for file in backup.glob("services/intake.*"):  # noqa: ASYNC240
+            shutil.copy(file, dump.parent)
         result = demo.run("restore", str(tmp_path / "series"), "--check")
         assert (result.returncode, "events are only in other services" in result.stdout) == (1, True)
         assert "its data has 1 problem" in result.stdout

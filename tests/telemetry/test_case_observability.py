@@ -54,7 +54,7 @@ OUTCOME = "reglament.command.outcome"
 TRACE_ID = "0af7651916cd43dd8448eb211c80319c"
 LIST_TABLES_SQL = (
     "select format('%I.%I', schemaname, tablename) as name from pg_tables"
-    " where schemaname = 'public' and tablename not in ('migrations')"
+    " where schemaname = 'public' and tablename not in ('migrations', 'restore_with_reglament_1_2_or_later')"
 )
 
 
