@@ -221,6 +221,10 @@ def build_metrics(today: MeasuredDay, earlier: MeasuredDay | None, beside: str) 
     if earlier:
         for metric, (*_, value) in zip(metrics, list_compared_figures(earlier), strict=True):
             metric.baseline_values.append(value)
+    if passed := [trial.rate for trial in today.trials if trial.has_passed]:
+        metrics.append(
+            Metric("highest rate of a short trial, without a pay run", "requests/s", product_values=[max(passed)])
+        )
     if best := today.best:
         figures = [
             ("a page, median", "ms", 1000 * median(best.list_seconds(*PAGE_MIX))),
@@ -231,6 +235,7 @@ def build_metrics(today: MeasuredDay, earlier: MeasuredDay | None, beside: str) 
                 1000 * percentile(best.list_seconds(*COMMAND_MIX), PERCENTILE),
             ),
             ("from a command to the cabinet, median", "ms", 1000 * median(best.cabinet_seconds or [0])),
+            ("from a command to the cabinet, longest", "s", max(best.cabinet_seconds, default=0)),
             ("the pay run", "s", best.pay_run_seconds or 0),
             (REQUEST_CPU, "ms", today.compute_request_cpu(best)),
             ("CPU of the load generator", "ms per second", best.generator_cpu_milliseconds / best.duration_seconds),

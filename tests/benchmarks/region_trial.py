@@ -18,7 +18,8 @@ from tests.benchmarks.region_day import COMMAND_MIX, PAGE_MIX, RequestSender, Wo
 
 PAGE_LIMIT_SECONDS = 1.0
 PERCENTILE = 0.99
-CABINET_TIMEOUT_SECONDS = 10.0
+CABINET_TIMEOUT_SECONDS = 60.0
+"""A change waits behind a pay list's events at any rate. The report gives the longest wait."""
 RATE_PRECISION = 1.2
 RATE_STEP = 1.4
 PAGE_SHARE = sum(share for share, _ in PAGE_MIX.values()) / sum(share for share, _ in (PAGE_MIX | COMMAND_MIX).values())

@@ -162,3 +162,14 @@ class TestSubscription:
             await record_loan_renewed(store, vault, "a")
             await eventually(lambda: has_reached_stream_version(store, "loans", "archive:a", 2))
         assert await read_renewals(store) == dict.fromkeys(TITLES, 0)
+
+
+async def test_other_work_runs_between_the_loads_of_a_chunk(store: EventStore, vault: KeyVault) -> None:
+    await open_loans(store, vault)
+    work = begin_loan_work(store, vault)
+    async for streams in chunks.iter_releasing_chunks(work, ["loan:a", "loan:b"]):
+        await work.prefetch_events((), streams)
+        for stream in streams:
+            asyncio.get_running_loop().call_soon((has_run := asyncio.Event()).set)
+            await work.load_aggregate(Loan, stream)
+            assert has_run.is_set()
