@@ -9,7 +9,7 @@ import pytest
 
 from reglament.demo.people import make_valid_iin_or_bin
 from services.commission.decisions.determination.api import refuse_application
-from services.commission.decisions.determination.available_commands import hold_decisions_until_income_is_corrected
+from services.commission.decisions.determination.outdated_reports import warn_of_outdated_reports
 from services.intake.cases.takeover import domain
 from services.intake.cases.takeover.claims import HeldContract, find_claim
 from services.intake.cases.takeover.steps import list_reachable_steps
@@ -299,7 +299,7 @@ async def test_family_entered_after_the_income_holds_the_vote_and_gives_a_task(o
     family = {"household": [{"number": make_valid_iin_or_bin("90010130001"), "name": "Text"}], "reason": "On file"}
     assert await has_task_after(f"{INTAKE}/applications/{case}/corrections", family)
     refusal = CandidateCommand("refuse-service", refuse_application, {})
-    assert hold_decisions_until_income_is_corrected(await world.load(world.cases["A"]), [refusal])[0].caution
+    assert warn_of_outdated_reports(await world.load(world.cases["A"]), refusal, "en").caution
     for command in ("convene", "call-roll", "discuss", "propose-help"):
         move, offer = await Progress(player).find_next_step(world.cases["A"], (command,))
         assert await player.play(replace(move, enter=await player.find_accepted_input(move, offer) or {}), offer)
@@ -318,6 +318,9 @@ async def test_family_entered_after_the_income_holds_the_vote_and_gives_a_task(o
         ] == "income-misses-members"
     corrected = {"incomes": {"0": "200000", "1": "0"}, "findings": "Payslips", "reason": "The family"}
     assert not await has_task_after(f"{path}/corrections", corrected)
+    await office.command("chair", vote["href"], {"choice": "for"})
+    warned = warn_of_outdated_reports(await world.load(world.cases["A"]), refusal, "en")
+    assert (warned.caution, len(warned.summary_values["corrected_later"])) == (None, 1)
     await office.command("official", *table)
 
 
@@ -326,8 +329,11 @@ async def test_months_beyond_the_act_are_named_with_their_sum(office: Office) ->
     assert "86500tenge" in "".join(problem["detail"].split()), "January to May, at 17,300 each"
 
 
+@pytest.mark.parametrize("share_a_commit", [False, True])
 @pytest.mark.parametrize("answers", [("paid-only", "no-bearing"), ("no-bearing", "paid-only")])
-async def test_two_waiting_imports_count_a_rows_money_once(office: Office, answers: tuple[str, str]) -> None:
+async def test_two_waiting_imports_count_a_rows_money_once(
+    office: Office, answers: tuple[str, str], share_a_commit: bool
+) -> None:
     await start(office, Move("policy", enter={"four-eyes": True}))
     edition = build_edition("direct").edition
     table = "ИИН;ФИО;Вид помощи;Дата решения;Сумма;Выплачено по;Прочее\n"
@@ -347,7 +353,9 @@ async def test_two_waiting_imports_count_a_rows_money_once(office: Office, answe
     assert all(text in page for text in ("Ким Ян", "второй ребёнок", "Only what was paid"))
     for key in waiting:
         await office.command("colleague", f"{IMPORTS}/{key}/approval", {})
-        await office.system.settle()
+        if not share_a_commit:
+            await office.system.settle()
+    await office.system.settle()
     assert (await read_statement(office))["sent"] == 4000
 
 

@@ -95,7 +95,8 @@ class RowChecker:
                 yield checked
 
     async def check_batch(self, batch: Sequence[KeyedRow]) -> list[CheckedRow]:
-        self._has_spendings = await self.work.store.pool.fetchval(HAS_SPENDINGS_SQL)
+        has_queued_spending = any(row.stream.startswith("spending:") for row in self.work.pending_rows)
+        self._has_spendings = has_queued_spending or await self.work.store.pool.fetchval(HAS_SPENDINGS_SQL)
         await self._prefetch(batch)
         checked = []
         for keyed in batch:
