@@ -14,8 +14,8 @@ from services.commission.body.titles import collect_required_deciding_bodies
 from services.commission.body_available_commands import offer_create_deciding_body_commands, offer_membership_commands
 from services.commission.decisions.determination.available_commands import (
     build_announce_refusal_commands,
-    hold_decisions_until_income_is_corrected,
 )
+from services.commission.decisions.determination.outdated_reports import warn_of_outdated_reports
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.agenda_available_commands import list_applications_in_agenda_form_choices
 from services.commission.sitting.model.domain import Sitting
@@ -53,7 +53,7 @@ async def list_application_commands(
     offers = await adapt_commands_to_hearing(
         work, case, caller, offers, build_announce_refusal_commands(case), language
     )
-    offers = hold_decisions_until_income_is_corrected(case, offers)
+    offers = [warn_of_outdated_reports(case, offer, language) for offer in offers]
     commands = await filter_available_commands(request, selection.apply(offers, case), case)
     if has_prefilled_refusal_reasons(commands) or any(map(_shows_household, commands)):
         await log_data_access(request, caller, [application])

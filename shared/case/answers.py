@@ -72,7 +72,7 @@ def can_enter_imported_household(case: Case) -> bool:
     if not (case.procedure.means and case.imported_at) or case.is_erased or is_past_last_decision(case):
         return False
     steps = case.get_steps_of_kind("compute-income")
-    is_outcome_final = any(does_outcome_affect_later_steps(case.procedure, step) for step in steps)
+    is_outcome_final = len(steps) > 1 or any(does_outcome_affect_later_steps(case.procedure, step) for step in steps)
     return not ((case.household or is_outcome_final) and _is_income_computed(case))
 
 

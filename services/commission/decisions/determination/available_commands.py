@@ -52,7 +52,6 @@ from shared.case.money.benefit_texts import (
 )
 from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit
 from shared.case.money.recalculations import describe_recalculated_months
-from shared.case.people.imported_household import IncomeMissesMembers, find_outdated_income_step
 from shared.case.reports import collect_reports
 from shared.case.successors import calculate_increase_over_earlier_grants
 from shared.contracts.commission import ApplicationDetermined, Proposed
@@ -132,13 +131,6 @@ async def _adapt_commands_to_calculation(
 def _find_only_benefit(case: Case) -> str | None:
     gives, proposed = case.procedure.gives, get_benefit_proposed_by_commission(case)
     return proposed.what if proposed else gives.what[0].code if gives and len(gives.what) == 1 else None
-
-
-def hold_decisions_until_income_is_corrected(case: Case, offers: list[CandidateCommand]) -> list[CandidateCommand]:
-    if find_outdated_income_step(case) is None:
-        return offers
-    deciding = (api.grant_application, api.refuse_application, hearing.announce_refusal)
-    return [replace(offer, caution=IncomeMissesMembers()) if offer.endpoint in deciding else offer for offer in offers]
 
 
 def build_announce_refusal_commands(case: Case) -> RefusalAnnouncementCommands:

@@ -24,7 +24,15 @@ COMMANDS_BY_TABLE = {
     "decide": ("grant-service", *REFUSAL_COMMANDS),
     **{name: (name,) for name in ("notify", *COMMON_FIELDS_BY_CONTRACT_TABLE)},
 }
-WARNING_NAMES = ("recorded", "unfavourable", "other_name", "apply_by", "review_after_grant", "new_account")
+WARNING_NAMES = (
+    "recorded",
+    "unfavourable",
+    "corrected_later",
+    "other_name",
+    "apply_by",
+    "review_after_grant",
+    "new_account",
+)
 """The values that speak against a grant or need a check. A row with one of them is not ticked at first."""
 BUDGET_VALUE_NAME = "left"
 """The value that every grant changes, so that it belongs to the table and not to a row."""
