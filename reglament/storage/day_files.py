@@ -26,6 +26,7 @@ RESTORE_GUARD_TABLE = "public.restore_with_reglament_1_2_or_later"
 """A dump with day files cannot be loaded until this table exists."""
 DAY_LIST_SUFFIX = ".documents"
 """The file with this suffix, beside a service's dump, lists the labels of its day files, with a checksum."""
+COPY_TRAILER = b"\xff\xff"
 DUMP_START_BYTES = 200
 READ_BYTES = 2**18
 BYTES_PER_MEGABYTE = 1_000_000
@@ -55,6 +56,12 @@ class DayFile:
             return self.path.stat().st_size == self.size and (not is_read or _compute_crc(self.path) == self.crc)
         except OSError:
             return False
+
+    def has_copy_trailer(self) -> bool:
+        """Return whether an unencrypted file goes on to its end."""
+        with self.path.open("rb") as file:
+            file.seek(max(self.path.stat().st_size - len(COPY_TRAILER), 0))
+            return file.read() == COPY_TRAILER
 
     def share_with(self, folder: Path) -> None:
         """Put the file into another folder as a hard link, or as a copy where that is impossible."""

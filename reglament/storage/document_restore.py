@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from deploy.postgres.provision import get_owner_role
 from deploy.postgres.session import open_session
-from reglament.storage.backup_encryption import BackupOrRestoreError
+from reglament.storage.backup_encryption import ENCRYPTED_SUFFIX, BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.day_files import (
     BYTES_PER_MEGABYTE,
@@ -38,7 +38,7 @@ MAX_NAMED_FILES = 10
 
 
 class _DayList(NamedTuple):
-    """If the backup `was_decrypted` with the program `age`, its checksums no longer apply. That program has checked it."""
+    """If the backup `was_decrypted` with the program `age`, its checksums no longer apply."""
 
     labels: set[str]
     was_decrypted: bool = False
@@ -71,9 +71,12 @@ async def find_intact_day_files(backup: BackupFolder, service: str) -> list[DayF
         sys.stderr.write(f"warning: {service} has no readable list of documents, so a missing day goes unnoticed\n")
         labels, was_decrypted = _DayList(_list_newest_labels(folder, service))
     present = [file for file in list_day_files(folder, service) if file.label in labels]
+    if was_decrypted:
+        sys.stderr.write(f"warning: the files of {service} were decrypted, so their checksums cannot be compared\n")
+        present = [file for file in present if file.path.suffix != ENCRYPTED_SUFFIX]
     intact = {}
     for file in _track_files(f"Checking the documents of {service}", present):
-        if was_decrypted or file.is_intact():
+        if file.has_copy_trailer() if was_decrypted else file.is_intact():
             intact[file.label] = file
         await asyncio.sleep(0)  # A request to stop takes effect here.
     paths = {file.label: file.path for file in present}
@@ -116,7 +119,8 @@ def _read_day_list(backup: BackupFolder, service: str) -> _DayList:
     backup.require_intact_files([name])
     with suppress(ValueError, TypeError, KeyError):
         listed = json.loads(backup.read_file(name))
-        if listed["encrypted"] and not backup.secret_keys:
+        present = {file.label for file in list_day_files(backup.path / "services", service)}
+        if listed["encrypted"] and not backup.secret_keys and present.issubset(listed["labels"]):
             return _DayList(set(listed["labels"]), was_decrypted=True)
         if listed["checksum"] == compute_list_checksum(
             backup.locate_file(f"services/{service}.dump"), listed["labels"]

@@ -343,3 +343,6 @@ async def test_backup_that_the_operator_has_decrypted_restores(office: Office) -
             backup.copy_content(file, plain)
         file.unlink()
     await office.require_restorable(backup.path)
+    os.truncate(list_days(backup.path)[0], 5)
+    with pytest.raises(BackupOrRestoreError, match="is cut off"):
+        await office.require_restorable(backup.path)
