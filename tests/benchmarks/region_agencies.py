@@ -1,12 +1,14 @@
 """Part of the `region` benchmark: agencies that get every event by webhook, and also poll the feed."""
 
 import asyncio
+import time
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 
 from reglament.client.client import Client
 from reglament.demo.filling.office import load_demo_office
+from services.intake.agencies.agency.token_api import AGENCY_TOKEN_LIFETIME
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from tests.support.agencies import AGENCIES_API, AddedAgency, add_agency
 from tests.support.webhooks import WebhookReceiver
@@ -31,10 +33,12 @@ class FeedReader:
             self.event_count += len(page["items"])
 
     async def poll(self) -> None:
-        client = await self.agency.log_in()
         while True:
-            await self.read_to_end(client)
-            await asyncio.sleep(POLL_SECONDS)
+            client = await self.agency.log_in()
+            renew_at = time.monotonic() + AGENCY_TOKEN_LIFETIME.total_seconds() / 2
+            while time.monotonic() < renew_at:
+                await self.read_to_end(client)
+                await asyncio.sleep(POLL_SECONDS)
 
 
 @dataclass
