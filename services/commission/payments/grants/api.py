@@ -1,7 +1,6 @@
 """Routes to read the table of a call's grants and to download its workbooks."""
 
 import asyncio
-from functools import partial
 from typing import Annotated, get_args
 
 from fastapi import APIRouter, Depends, Query, Request, Response
@@ -17,9 +16,8 @@ from services.commission.payments.grants import queries, workbooks
 from services.commission.payments.grants.projections import CALL_APPLICATIONS_PROJECTION
 from services.commission.payments.grants.schemas import CallGrantsResponse, GrantStage, OtherStage
 from services.commission.payments.order.takers import take_order
-from shared.case.people.parties import require_caller_not_party_to_case
+from shared.case.people.parties import is_caller_party_to_case
 from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part
-from shared.case.refusals import OfficialIsPartyToCase
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -120,8 +118,22 @@ async def give_orders_to_accountant(
     provider = call.edition.procedure.provider.code
     caller.require_service_provider_role(Role.EXECUTOR, provider=provider)
     work.actor = build_event_actor(caller, Role.EXECUTOR, provider=provider)
-    orders = await queries.list_orders_to_pay(work, call)
-    taken = [one for one in orders if await _take_for_accountant(request, work, caller, one)]
+    identity = ActorContext(caller, secret=request.app.state.secret).identity
+    orders = [
+        one
+        for one in await queries.list_orders_to_pay(work, call)
+        if not await is_caller_party_to_case(work, identity, one.money.case)  # left for a colleague
+    ]
+    taken = list[queries.OrderToPay]()
+
+    async def take_orders(command: UnitOfWork) -> str:
+        taken.clear()  # The command runs again after a conflict.
+        for one in orders:
+            if await take_order(command, one.money.case.application, one.order.number, "accountant") == "accountant":
+                taken.append(one)
+        return provider
+
+    await get_service_node(request).execute_command(take_orders, work.actor)
     return await _serve_orders(request, caller, taken, language)
 
 
@@ -131,17 +143,6 @@ async def _serve_orders(
     await log_data_access(request, caller, {one.money.case.application for one in orders})
     content = await asyncio.to_thread(workbooks.write_orders_workbook, orders, language)
     return _serve_workbook(content, "orders-to-pay.xlsx")
-
-
-async def _take_for_accountant(request: Request, work: UnitOfWork, caller: Caller, one: queries.OrderToPay) -> bool:
-    """An order in the executor's own case is left for a colleague."""
-    try:
-        identity = ActorContext(caller, secret=request.app.state.secret).identity
-        await require_caller_not_party_to_case(work, identity, one.money.case)
-    except OfficialIsPartyToCase:
-        return False
-    take = partial(take_order, application=one.money.case.application, number=one.order.number, taker="accountant")
-    return (await get_service_node(request).execute_command(take, work.actor)).result == "accountant"
 
 
 async def _open_call(

@@ -31,7 +31,7 @@ from shared.contracts.disclosures import DisclosedPerson
 from shared.contracts.payment_orders import ORDERS_PATH
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
-from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
 from shared.web.access import allow_roles
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node
@@ -114,12 +114,6 @@ async def _build_payment_order_page(
     """Return a page of the payment order's lines that the calling agency may see, and record whose data it was given."""
     work = await begin_unit_of_work_for_reading(request, caller)
     order = await load_order(work, handlers.get_calling_payer_agency(caller).procedures)
-    if isinstance(source := order.source, ContractOrderLineSource):
-        take = partial(
-            take_order, application=source.line.case.application, number=source.order_number, taker="treasury"
-        )
-        if (await get_service_node(request).execute_command(take, SYSTEM_ACTOR)).result != "treasury":
-            return Page(items=[], next=None)
     numbers, next_cursor = _select_page_of_lines(order, cursor, limit)
     items = []
     payees = []
@@ -127,11 +121,18 @@ async def _build_payment_order_page(
         items.append(schemas.build_payment_order_line_response(order.path, line, outcomes, not_to_pay))
         if not line.payee.is_personal_data_erased:
             payees.append(DisclosedPerson(application=line.case.application, person=line.payee.person))
-    if payees:
-        record = partial(
-            handlers.record_payment_order_read, caller=caller, route=request.scope["route"].path, people=payees
-        )
-        await get_service_node(request).execute_command(record, SYSTEM_ACTOR)
+
+    async def record_payment_order_read(command: UnitOfWork) -> str:
+        if isinstance(source := order.source, ContractOrderLineSource):
+            taker = await take_order(command, source.line.case.application, source.order_number, "treasury")
+            if taker != "treasury":
+                return taker
+        if payees:
+            await handlers.record_payment_order_read(command, caller, request.scope["route"].path, payees)
+        return "treasury"
+
+    if (await get_service_node(request).execute_command(record_payment_order_read, SYSTEM_ACTOR)).result != "treasury":
+        return Page(items=[], next=None)
     return Page(items=items, next=next_cursor)
 
 
