@@ -1,5 +1,6 @@
 """Benchmark: index 1,500 benefits that wait for the next year's MCI."""
 
+import time
 from decimal import Decimal
 from functools import partial
 from pathlib import Path
@@ -26,6 +27,7 @@ from tests.benchmarks.releases import build_growth_goal
 BENEFIT_COUNT = 1500
 NEXT_MCI_TENGE = 5400
 CONCURRENT_CLERKS = 16
+TIMEOUT_SECONDS = 600
 CPU_METRIC = "CPU"
 MEMORY_METRIC = "added memory"
 
@@ -83,7 +85,16 @@ async def _grant_benefit(office: BenefitOffice, number: str) -> None:
 
 
 async def _index_benefits(office: BenefitOffice, count: int) -> None:
+    """Wait for the right sum, because an installation on a busy machine can look idle halfway."""
     await office.enter_mci(YEAR + 1, NEXT_MCI_TENGE)
+    expected = count * (MCI_TENGE + 3 * NEXT_MCI_TENGE)
+    gives_up_at = time.monotonic() + TIMEOUT_SECONDS
     await office.settle()
+    while (reserved := await _read_reserved_tenge(office)) != expected:
+        assert time.monotonic() < gives_up_at, f"{reserved} of {expected} tenge are reserved"
+        await office.settle()
+
+
+async def _read_reserved_tenge(office: BenefitOffice) -> Decimal:
     budgets = [await office.head.get(f"{COMMISSION_API}/budgets/{PROVIDER}/{year}") for year in (YEAR, YEAR + 1)]
-    assert sum(Decimal(budget["reserved"]) for budget in budgets) == count * (MCI_TENGE + 3 * NEXT_MCI_TENGE)
+    return sum((Decimal(budget["reserved"]) for budget in budgets), Decimal(0))
