@@ -1,16 +1,17 @@
-# `make docs` builds the manual. deploy/manual/hooks.py adds the reference and the pages from outside `docs`.
+# `make docs` builds the manual. docs/builder/hooks.py adds the reference and the pages from outside `docs`.
 site_name: Reglament manual
 site_dir: build/manual
 use_directory_urls: false  # A browser does not open a folder's index.html from disk.
 strict: true
-hooks: [deploy/manual/hooks.py]
+hooks: [docs/builder/hooks.py]
 exclude_docs: |
   __pycache__/
+  /builder/
   /integration/examples/frontend/
 
 theme:
   name: null
-  custom_dir: deploy/manual/theme
+  custom_dir: docs/builder/theme
   include_search_page: true
   search_index_only: true
 

@@ -85,7 +85,7 @@ def find_minimum_glibc_version(wheel_names: Iterable[str]) -> str:
 
 def _collect_manual(content: Path) -> None:
     """Add the built site, and its Markdown sources, which error messages and the systemd units cite."""
-    shutil.copytree(REPOSITORY_ROOT / "docs", content / "docs")
+    shutil.copytree(REPOSITORY_ROOT / "docs", content / "docs", ignore=shutil.ignore_patterns("builder"))
     shutil.copy(REPOSITORY_ROOT / "CHANGELOG.md", content)
     with track_progress("Building the manual"):
         _run_python_module(["mkdocs", "build", "--site-dir", str(content / "manual")], "The manual could not be built.")

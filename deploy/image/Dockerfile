@@ -5,7 +5,7 @@ RUN groupadd --gid 1000 reglament && useradd --create-home --uid 1000 --gid 1000
 WORKDIR /opt/reglament
 COPY requirements.lock .
 RUN python -m venv .venv && .venv/bin/pip install --no-cache-dir --require-hashes --no-deps -r requirements.lock
-COPY pyproject.toml docker-compose.yml ./
+COPY pyproject.toml README.md docker-compose.yml ./
 COPY deploy deploy
 COPY reglament reglament
 COPY services services

@@ -11,8 +11,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from deploy.xdg import get_cache_dir
 from shared.progress import track_progress
+from shared.xdg import get_cache_dir
 
 KAFKA_DEPLOY_DIR = Path(__file__).resolve().parent
 _CHECKSUM_FILE_TEXT = (KAFKA_DEPLOY_DIR / "SHA256SUMS").read_text()

@@ -3,7 +3,7 @@
 import os
 from pathlib import Path
 
-from deploy.xdg import get_data_dir
+from shared.xdg import get_data_dir
 
 TEMPORARY_FILE_SUFFIX = ".new"
 _LOCAL_DATA_FOLDER = Path(".reglament")

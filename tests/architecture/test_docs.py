@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from deploy.manual.hooks import render_reference
+from docs.builder.hooks import render_reference
 from reglament.settings import Settings
 from services.notification.settings import MailSettings, SmsSettings
 from tests.architecture.sources import FRONTENDS, ROOT, list_services, list_sources

@@ -61,6 +61,12 @@ def test_services_import_nothing_of_the_command_line_or_the_deployment() -> None
     assert {path: names for path, names in violations.items() if names} == {}
 
 
+def test_deployment_imports_only_shared_code() -> None:
+    forbidden = ("reglament", "services", "docs", "tests")
+    violations = {str(s): forbidden_imports(s, *forbidden) for s in list_sources("deploy")}
+    assert {path: names for path, names in violations.items() if names} == {}
+
+
 @pytest.mark.parametrize("frontend", FRONTENDS)
 def test_frontend_imports_only_text_date_digest_and_drawing_helpers_from_shared(frontend: str) -> None:
     """Everything else that a frontend shows must come from the public API."""

@@ -40,7 +40,7 @@ class TestImage:
     def test_private_files_stay_out_of_the_image(self) -> None:
         copied = " ".join(re.findall(r"^COPY (.+) \S+$", DOCKERFILE, re.MULTILINE)).split()
         product = {"deploy", "reglament", "services", "shared"}
-        assert set(copied) == product | {"requirements.lock", "pyproject.toml", "docker-compose.yml"}
+        assert set(copied) == product | {"requirements.lock", "pyproject.toml", "README.md", "docker-compose.yml"}
         assert "deploy/own" in (DEPLOY_DIR.parent / ".dockerignore").read_text().splitlines()
 
     def test_user_is_a_number_and_the_same_in_compose(self) -> None:

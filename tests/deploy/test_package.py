@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.architecture.sources import PRODUCT_FOLDERS, ROOT
+from tests.architecture.sources import PRODUCT_FOLDERS, ROOT, list_sources
 
 
 @pytest.fixture(scope="module")
@@ -34,7 +34,18 @@ def list_git_files(*folders: str) -> set[str]:
 def test_wheel_contains_exactly_the_files_of_its_packages(dist_dir: Path) -> None:
     with zipfile.ZipFile(next(dist_dir.glob("*.whl"))) as wheel:
         packaged = {name for name in wheel.namelist() if ".dist-info/" not in name}
-    assert packaged == list_git_files(*PRODUCT_FOLDERS) - list_git_files("deploy/own", "deploy/manual")
+    assert packaged == list_git_files(*PRODUCT_FOLDERS) - list_git_files("deploy/own")
+
+
+def test_wheel_marks_its_public_packages_as_typed(dist_dir: Path) -> None:
+    with zipfile.ZipFile(next(dist_dir.glob("*.whl"))) as wheel:
+        assert {"reglament/py.typed", "shared/py.typed"} <= set(wheel.namelist())
+
+
+def test_wheel_is_described_by_the_readme(dist_dir: Path) -> None:
+    with zipfile.ZipFile(next(dist_dir.glob("*.whl"))) as wheel:
+        [metadata] = [wheel.read(name) for name in wheel.namelist() if name.endswith(".dist-info/METADATA")]
+    assert (ROOT / "README.md").read_bytes() in metadata
 
 
 def test_the_source_archive_holds_the_whole_checkout(dist_dir: Path) -> None:
@@ -86,6 +97,14 @@ def test_installed_portal_finds_its_guides(installed: InstalledWheel) -> None:
     command = [installed.environment / "bin" / "python", "-c", code]
     result = subprocess.run(command, cwd=installed.working_dir, capture_output=True, text=True, check=True)
     assert Path(result.stdout.strip()).is_relative_to(installed.environment)
+
+
+def test_client_can_be_imported_beside_a_users_own_deploy_module(installed: InstalledWheel, tmp_path: Path) -> None:
+    (tmp_path / "deploy.py").touch()
+    modules = [source.module for source in list_sources("reglament/client")]
+    command = [installed.environment / "bin" / "python", "-c", f"import {', '.join(modules)}"]
+    result = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True)
+    assert (result.returncode, result.stderr) == (0, "")
 
 
 @pytest.mark.server

@@ -9,7 +9,7 @@ from mkdocs.config import load_config
 from mkdocs.exceptions import PluginError
 from playwright.async_api import Page
 
-from deploy.manual.hooks import GUIDES, ROOT, on_post_build
+from docs.builder.hooks import GUIDES, ROOT, on_post_build
 from tests.browser.chromium import launch_chromium
 
 

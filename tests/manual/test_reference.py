@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from deploy.manual.hooks import GENERATED_PART_PATTERN, ROOT, render_reference
+from docs.builder.hooks import GENERATED_PART_PATTERN, ROOT, render_reference
 from shared.contracts.topics import TOPICS
 from tests.support.api_description import get_openapi_documents
 

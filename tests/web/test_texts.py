@@ -2,10 +2,8 @@
 
 import re
 import string
-from collections.abc import Iterator
 from datetime import UTC, datetime
 from decimal import Decimal
-from importlib import import_module
 from pathlib import Path
 from typing import Literal
 from zoneinfo import ZoneInfo
@@ -13,6 +11,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from pydantic import BaseModel, Field, ValidationError
 
+from docs.builder.reference.errors import find_all_refusals
 from shared.contracts.topics import TOPICS
 from shared.identity.number import IdentificationNumberWarning
 from shared.identity.roles import Role
@@ -90,20 +89,6 @@ REFUSALS_WITHOUT_FIELD = {
 }
 ROOT = Path(__file__).parents[2]
 NAME_KINDS = sorted(file.stem for file in (ROOT / "shared/texts/names").glob("*.yaml"))
-
-
-def find_all_refusals() -> set[type[Refused]]:
-    for folder in ("services", "shared", "reglament"):
-        for module in sorted((ROOT / folder).rglob("*.py")):
-            import_module(".".join(module.relative_to(ROOT).with_suffix("").parts).removesuffix(".__init__"))
-    return {Refused, *iter_subclasses(Refused)}
-
-
-def iter_subclasses(kind: type[Refused]) -> Iterator[type[Refused]]:
-    for inner in kind.__subclasses__():
-        if inner.__module__.startswith(("services.", "shared.", "reglament.")):
-            yield inner
-        yield from iter_subclasses(inner)
 
 
 def get_placeholders(text: TrilingualText | None) -> dict[str, set[str]]:

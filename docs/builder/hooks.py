@@ -11,7 +11,7 @@ from mkdocs.exceptions import PluginError
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
-from deploy.manual.offline import convert_search_index, find_remote_resources
+from docs.builder.offline import convert_search_index, find_remote_resources
 
 ROOT = Path(__file__).resolve().parents[2]
 GUIDES = ROOT / "services" / "portal" / "help" / "guides"
@@ -47,7 +47,7 @@ def on_post_build(config: MkDocsConfig) -> None:
 
 
 def render_reference(name: str) -> str:
-    render: Callable[[], Iterator[str]] = import_module(f"deploy.manual.reference.{name}").render_blocks
+    render: Callable[[], Iterator[str]] = import_module(f"docs.builder.reference.{name}").render_blocks
     return "\n\n".join(render())
 
 

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from pydantic import BaseModel
 from pydantic.json_schema import models_json_schema
 
-from deploy.manual.reference.json_schema import Schema, format_type, render_object
-from deploy.manual.reference.markup import format_codes
+from docs.builder.reference.json_schema import Schema, format_type, render_object
+from docs.builder.reference.markup import format_codes
 from shared.contracts.agency_events import EVENT_DATA_CLASSES
 from shared.contracts.schema import FACTS
 from shared.contracts.topics import TOPICS

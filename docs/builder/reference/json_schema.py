@@ -5,7 +5,7 @@ import re
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from deploy.manual.reference.markup import escape_text, format_codes, format_table
+from docs.builder.reference.markup import escape_text, format_codes, format_table
 
 Schema = dict[str, Any]
 FormatReference = Callable[[str], str]

@@ -5,7 +5,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 
-from deploy.manual.reference.json_schema import Schema, format_type, render_object
+from docs.builder.reference.json_schema import Schema, format_type, render_object
 from shared.procedure.schema import render_schema_files
 
 HEADINGS_OF_COMMON_OBJECTS = {"Names": "translations", "Term": "time limit", "Moment": "start", "Sourced": "source"}

@@ -8,7 +8,7 @@ from tempfile import TemporaryDirectory
 from fastapi import FastAPI
 from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
 
-from deploy.manual.reference.markup import escape_text
+from docs.builder.reference.markup import escape_text
 from reglament.service_apps import build_service_apps, import_service
 from reglament.storage.home import InstallationHome
 from shared.calendar.clock import SystemClock

@@ -4,25 +4,19 @@ import re
 from collections.abc import Iterator
 from importlib import import_module
 from inspect import cleandoc
+from pathlib import Path
 
-from deploy.manual.reference.markup import escape_text
-from shared.contracts.topics import SERVICES
+from docs.builder.reference.markup import escape_text
 from shared.refusal import Refused
 from shared.texts.texts import load_problem_texts
 from shared.web.retired_errors import RETIRED_CODES
 
-MODULES_THAT_IMPORT_ALL_REFUSALS = (
-    *(f"services.{service}.main" for service in SERVICES),
-    "reglament.demo.playback",
-    "reglament.demo.filling.runner",
-)
+ROOT = Path(__file__).resolve().parents[3]
+PACKAGES = ("services", "shared", "reglament")
 
 
 def render_blocks() -> Iterator[str]:
-    """Raise KeyError for a text whose class was not imported, so that no error is left out silently."""
-    for module in MODULES_THAT_IMPORT_ALL_REFUSALS:
-        import_module(module)
-    classes = {refusal.text_key(): refusal for refusal in _iter_refusals(Refused)}
+    classes = {refusal.text_key(): refusal for refusal in find_all_refusals()}
     initial = ""
     for key, text in sorted(load_problem_texts().items(), key=lambda item: classes[item[0]].code()):
         refusal = classes[key]
@@ -38,6 +32,14 @@ def render_blocks() -> Iterator[str]:
     for code, reason in RETIRED_CODES.items():
         yield f"### {code}"
         yield reason
+
+
+def find_all_refusals() -> set[type[Refused]]:
+    """Import the whole product, and return its refusal classes."""
+    for package in PACKAGES:
+        for file in sorted((ROOT / package).rglob("*.py")):
+            import_module(".".join(file.relative_to(ROOT).with_suffix("").parts).removesuffix(".__init__"))
+    return {refusal for refusal in _iter_refusals(Refused) if refusal.__module__.partition(".")[0] in PACKAGES}
 
 
 def _iter_refusals(base: type[Refused]) -> Iterator[type[Refused]]:

@@ -5,7 +5,7 @@ from typing import Any
 
 from typer.main import get_command
 
-from deploy.manual.reference.markup import escape_text, format_codes, format_table
+from docs.builder.reference.markup import escape_text, format_codes, format_table
 from reglament.cli import app
 
 
