@@ -8,7 +8,7 @@ TEST_WORKERS := 3
 PYTEST_PARALLEL := $(BIN)/pytest -n $(TEST_WORKERS) --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
-.PHONY: help install run demo stack docs screenshots bundle quick test parallel-tests test-all coverage prerequisites browser prometheus torture simulate fuzz fuzz-rules bench lint types lock audit clean
+.PHONY: help install run demo stack docs screenshots bundle quick test-area test parallel-tests test-all coverage prerequisites browser prometheus torture simulate fuzz fuzz-rules bench lint types lock audit clean
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 15
@@ -53,10 +53,13 @@ types: $(VENV)/.installed-test ## check types with mypy in strict mode
 	@$(BIN)/mypy
 
 # The tests start hundreds of Python processes. Let them share compiled bytecode.
-quick test parallel-tests test-all coverage torture simulate: export PYTHONDONTWRITEBYTECODE :=
+quick test-area test parallel-tests test-all coverage torture simulate: export PYTHONDONTWRITEBYTECODE :=
 
 quick: lint types ## run lint, types and the tests that need no server or browser
 	@$(PYTEST_PARALLEL) -q -m "not server"
+
+test-area: $(VENV)/.installed-test ## run the tests of one folder or file below tests (AREA=intake/disputes)
+	@$(BIN)/pytest -q tests/$(or $(AREA),$(error Name the area, as in AREA=intake/disputes))
 
 # mypy runs beside the tests, to use the processor while they wait for servers.
 test: prerequisites lint browser ## run lint, types and all tests except the exhaustive variations

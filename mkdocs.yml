@@ -107,6 +107,8 @@ nav:
       - operations/sms.md
       - operations/backup.md
       - operations/upgrade.md
+      - operations/upgrade-to-1.2.md
+      - operations/upgrade-to-1.1.md
       - operations/upgrade-to-1.0.md
       - operations/monitoring.md
       - operations/scaling.md

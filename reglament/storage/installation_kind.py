@@ -31,7 +31,7 @@ DEMO_STARTED_AS_REAL = (
 )
 PROBABLE_DEMO_STARTED_AS_REAL = (
     "the databases have run as a demo, and the secret demonstration-operator is not empty. If they hold real cases, do not"
-    " start them as a demo, which is permanent: follow the upgrade steps in CHANGELOG.md. Otherwise they belong to"
+    " start them as a demo, which is permanent: follow docs/operations/upgrade-to-1.1.md. Otherwise they belong to"
     f" {DEMO_STARTED_AS_REAL}"
 )
 

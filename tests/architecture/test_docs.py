@@ -17,6 +17,8 @@ from tests.support.invocations import CLI, is_valid_invocation
 
 TOP_FOLDERS = ("docs", "services", "shared", "reglament", "deploy", "tests")
 MAX_LINE_LENGTH = 130
+MAX_WORDS_OF_RELEASE = 600
+MAX_WORDS_OF_LIMITS = 500
 GENERATED_PAGES = (ROOT / "tests" / "benchmarks" / "RESULTS.md",)
 CODE_BLOCK_PATTERN = re.compile(r"^ *```(\w*)\n(.*?)^ *```", re.MULTILINE | re.DOTALL)
 PATH_PATTERN = re.compile(rf"(?<![\w./-])(?:{'|'.join(TOP_FOLDERS)})/[\w./*-]*[\w*]")
@@ -141,8 +143,8 @@ def find_documented_variables() -> set[str]:
 
 
 def find_outdated_snippet_lines(step: str) -> list[str]:
-    """Return the lines of a walk-through step's Python code that are not in the first file that the step names."""
-    snippets = [body for language, body in CODE_BLOCK_PATTERN.findall(step) if language == "python"]
+    """Return the lines of a walk-through step's code that are not in the first file that the step names."""
+    snippets = [body for language, body in CODE_BLOCK_PATTERN.findall(step) if language in ("python", "yaml")]
     source_lines = {line.strip() for line in (ROOT / PATH_PATTERN.findall(step)[0]).read_text().splitlines()}
     lines = [line.strip() for snippet in snippets for line in snippet.splitlines()]
     return [line for line in lines if line and line not in source_lines]
@@ -200,6 +202,21 @@ def test_walk_through_snippets_match_the_source() -> None:
     steps = [section for section in sections if "```python" in section]
     assert steps
     assert [line for step in steps for line in find_outdated_snippet_lines(step)] == []
+
+
+def test_regulation_in_the_readme_matches_its_source() -> None:
+    [section] = [part for part in (ROOT / "README.md").read_text().split("\n## ") if "```yaml" in part]
+    assert find_outdated_snippet_lines(section) == []
+
+
+def test_every_release_in_the_changelog_is_short() -> None:
+    releases = (ROOT / "CHANGELOG.md").read_text().split("\n## ")[1:]
+    assert releases
+    assert [text.splitlines()[0] for text in releases if len(text.split()) > MAX_WORDS_OF_RELEASE] == []
+
+
+def test_page_of_limits_is_short() -> None:
+    assert len((ROOT / "docs" / "limits.md").read_text().split()) <= MAX_WORDS_OF_LIMITS
 
 
 def test_python_names_in_the_docs_exist() -> None:
