@@ -88,16 +88,22 @@ async def find_intact_day_files(backup: BackupFolder, service: str) -> list[DayF
     return list(intact.values())
 
 
-async def lift_restore_guard(backup: BackupFolder, service: str, tools: PostgresTools, database: str) -> None:
-    """Let an empty database accept the service's dump. The caller must then load the day files."""
-    if _has_day_files(backup, service):
+async def restore_service_database(
+    backup: BackupFolder, service: str, files: Sequence[DayFile], tools: PostgresTools, database: str
+) -> None:
+    """Fill an empty database with a service's dump and its documents. Raises BackupOrRestoreError."""
+    if _has_day_files(backup, service):  # Such a dump fails without this table, so that older releases refuse it.
         async with open_session(tools.cluster.build_database_dsn(database, get_owner_role(service))) as owner:
             await owner.execute(f"create table {RESTORE_GUARD_TABLE}()")
+    backup.restore_dump(f"services/{service}.dump", tools, database)
+    await load_day_files(backup, service, files, tools, database)
 
 
-async def load_day_files(backup: BackupFolder, files: Sequence[DayFile], tools: PostgresTools, database: str) -> None:
+async def load_day_files(
+    backup: BackupFolder, service: str, files: Sequence[DayFile], tools: PostgresTools, database: str
+) -> None:
     """Add the documents to a database whose dump has been restored. Raises BackupOrRestoreError."""
-    for file in _track_files(f"Restoring documents into {database}", files):
+    for file in _track_files(f"Restoring the documents of {service}", files):
         write_rows = partial(backup.copy_content, file.path)
         try:
             tools.run("psql", database, *PSQL_OPTIONS, f"--command={LOAD_DAY_SQL}", write_input=write_rows)

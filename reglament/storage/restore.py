@@ -27,8 +27,7 @@ from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.document_restore import (
     find_all_intact_day_files,
     find_intact_day_files,
-    lift_restore_guard,
-    load_day_files,
+    restore_service_database,
 )
 from reglament.storage.external_postgres import (
     claim_databases_for_installation,
@@ -184,10 +183,8 @@ async def _replace_database(
             await admin.execute(f"drop database if exists {leftover}")
         await admin.execute(CREATE_DATABASE_SQL.format(name=staging, owner=prefix + owner))
         try:
-            await lift_restore_guard(backup, service, tools, restored)
-            backup.restore_dump(file, tools, restored)
+            await restore_service_database(backup, service, day_files, tools, restored)
             await _require_dump_of_same_kind(backup, file, postgres.build_database_dsn(restored), is_demo)
-            await load_day_files(backup, day_files, tools, restored)
             await repair_event_store_after_cluster_move(postgres.build_database_dsn(restored, owner), prefix + service)
         except BaseException:
             await _drop_unfinished_databases(admin, [staging])
@@ -273,9 +270,9 @@ async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, file
             for name, file in files.items():
                 progress.title = f"Restoring {name}"
                 if name in SERVICES:
-                    await lift_restore_guard(backup, name, tools, get_database_name(name))
-                backup.restore_dump(file, tools, get_database_name(name))
-                await load_day_files(backup, day_files.get(name, ()), tools, get_database_name(name))
+                    await restore_service_database(backup, name, day_files[name], tools, get_database_name(name))
+                else:
+                    backup.restore_dump(file, tools, get_database_name(name))
                 progress.done += 1
         await _settle_restored_kind(cluster, backup, files, home)
         for service in SERVICES:

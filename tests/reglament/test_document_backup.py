@@ -72,7 +72,7 @@ class Office:
         files = await find_intact_day_files(backup, "intake")
         expected = await self.query(SELECT_SCANS_SQL)
         await self.query("truncate documents")
-        await load_day_files(backup, files, await PostgresTools.choose(self.postgres), INTAKE)
+        await load_day_files(backup, "intake", files, await PostgresTools.choose(self.postgres), INTAKE)
         assert await self.query(SELECT_SCANS_SQL) == expected != []
 
 
@@ -283,7 +283,7 @@ async def test_progress_counts_the_megabytes_of_documents(office: Office, monkey
     assert [(task.title, task.done, task.total) for task in tasks if task.unit == "MB"] == [
         ("Saving the documents of intake", 3, 3),
         ("Checking the documents of intake", 3, 3),
-        ("Restoring documents into reglament_intake", 3, 3),
+        ("Restoring the documents of intake", 3, 3),
     ]
 
 
