@@ -22,7 +22,6 @@ from services.commission.payments.order.lines import (
 )
 from services.commission.payments.order.pay_lists import load_payment_order_for_pay_list
 from services.commission.payments.order.recipient_lists import load_payment_order_for_recipient_list
-from services.commission.payments.order.takers import take_order
 from services.commission.payments.outcome.commands import ReportOutcomes
 from services.commission.payments.outcome.domain import PaymentOutcomes
 from services.commission.payments.outcome.schemas import ReportedOutcomeResponse, build_payment_outcome_responses
@@ -31,7 +30,7 @@ from shared.contracts.disclosures import DisclosedPerson
 from shared.contracts.payment_orders import ORDERS_PATH
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
-from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
 from shared.web.access import allow_roles
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node
@@ -121,18 +120,11 @@ async def _build_payment_order_page(
         items.append(schemas.build_payment_order_line_response(order.path, line, outcomes, not_to_pay))
         if not line.payee.is_personal_data_erased:
             payees.append(DisclosedPerson(application=line.case.application, person=line.payee.person))
-
-    async def record_payment_order_read(command: UnitOfWork) -> str:
-        if isinstance(source := order.source, ContractOrderLineSource):
-            taker = await take_order(command, source.line.case.application, source.order_number, "treasury")
-            if taker != "treasury":
-                return taker
-        if payees:
-            await handlers.record_payment_order_read(command, caller, request.scope["route"].path, payees)
-        return "treasury"
-
-    if (await get_service_node(request).execute_command(record_payment_order_read, SYSTEM_ACTOR)).result != "treasury":
-        return Page(items=[], next=None)
+    if payees or isinstance(order.source, ContractOrderLineSource):
+        route = request.scope["route"].path
+        read = partial(handlers.record_payment_order_read, caller=caller, order=order, route=route, people=payees)
+        if (await get_service_node(request).execute_command(read, SYSTEM_ACTOR)).result != "treasury":
+            return Page(items=[], next=None)
     return Page(items=items, next=next_cursor)
 
 

@@ -15,7 +15,7 @@ from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.returns import make_returned_payments_due_again
 from services.commission.benefits.entitlement.updates import get_payee_pseudonym, save_entitlement_and_budget_on_exit
 from services.commission.benefits.entitlement.values import BankReport
-from services.commission.payments.order.contracts import record_report_on_contract
+from services.commission.payments.order.contracts import ContractOrderLineSource, record_report_on_contract
 from services.commission.payments.order.lines import (
     BenefitPaymentReference,
     PaymentOrder,
@@ -23,6 +23,7 @@ from services.commission.payments.order.lines import (
     PaymentOrderLoader,
     load_reported_payment_outcomes,
 )
+from services.commission.payments.order.takers import take_order
 from services.commission.payments.outcome import refusals
 from services.commission.payments.outcome.commands import LineOutcome, ReportOutcomes
 from services.commission.payments.outcome.domain import PaymentOutcomes
@@ -58,12 +59,16 @@ def get_calling_payer_agency(caller: Caller) -> AgencyIdentity:
 
 
 async def record_payment_order_read(
-    work: UnitOfWork, caller: Caller, route: str, people: Sequence[DisclosedPerson]
+    work: UnitOfWork, caller: Caller, order: PaymentOrder, route: str, people: Sequence[DisclosedPerson]
 ) -> str:
-    """Record that an agency has read these people's lines of a payment order.
+    """Record that an agency has read these people's lines of a payment order, and return who has the order.
 
     The people can then see who received their data, and the agency is told if their data is later erased.
     """
+    if isinstance(source := order.source, ContractOrderLineSource):
+        taker = await take_order(work, source.line.case.application, source.order_number, "treasury")
+        if taker != "treasury" or not people:
+            return taker
     agency = get_calling_payer_agency(caller)
     read = PaymentOrderRead(
         happened_at=work.now,
@@ -75,7 +80,8 @@ async def record_payment_order_read(
         people=tuple(people),
     )
     work.record_integration_event(f"reading:{uuid4()}", read)
-    return await record_names_disclosed_to_agency(work, agency.name, people)
+    await record_names_disclosed_to_agency(work, agency.name, people)
+    return "treasury"
 
 
 async def report_outcomes(
