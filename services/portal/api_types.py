@@ -1684,6 +1684,7 @@ class AgendaItemFinding(TypedDict):
     text: str | None
     income_per_head: str | None
     income_limit: str | None
+    counts_other_family: bool
 
 
 @final

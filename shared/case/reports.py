@@ -49,6 +49,12 @@ def collect_reports(case: Case) -> dict[str, ReportHistory]:
     return reports
 
 
+def does_income_count_other_family(case: Case, report: ReportHistory) -> bool:
+    """Return whether the household has gained or lost members since this report calculated its income."""
+    income = report.latest.income
+    return income is not None and not case.is_erased and income.members != len(case.household) + 1
+
+
 def list_report_attachments(case: Case, report: ReportHistory) -> list[tuple[ReportAttachment, str]]:
     """Return the report's files with their title codes, except those that were removed or erased."""
     if case.is_erased or not report.attachments:

@@ -16,6 +16,7 @@ from services.intake.cases.takeover.steps import list_reachable_steps
 from shared.case.eligibility import require_ground_not_excluded
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
+from shared.case.people import imported_household
 from shared.case.people.imported_household import HouseholdUnknown
 from shared.contracts.commission import ApplicationDecided
 from shared.web.available_commands.offer import CandidateCommand
@@ -282,7 +283,9 @@ async def test_income_test_asks_for_an_imported_family(office: Office) -> None:
     await office.command("official", path, body | {"incomes": {"0": "200000", "1": "0"}})
 
 
-async def test_family_entered_after_the_income_holds_the_vote_and_gives_a_task(office: Office) -> None:
+async def test_family_entered_after_the_income_holds_the_vote_and_gives_a_task(
+    office: Office, monkeypatch: pytest.MonkeyPatch
+) -> None:
     player = (
         await play(office, take_over(PERSON | {"of": "benefit"} | build_running_case("benefit", "income")))
     ).player
@@ -316,11 +319,20 @@ async def test_family_entered_after_the_income_holds_the_vote_and_gives_a_task(o
         assert (await office.send(office.tokens[actor], "POST", route, json=body)).json()[
             "code"
         ] == "income-misses-members"
+    sitting_page = item.partition("/items/")[0].removeprefix(COMMISSION)
+    for actor in ("chair", "official"):
+        assert "The family changed after the income" in (await office.open_page(actor, sitting_page)).text
+    with monkeypatch.context() as uncorrectable:
+        uncorrectable.setattr(imported_household, "does_outcome_affect_later_steps", lambda *_: True)
+        warned = warn_of_outdated_reports(await world.load(world.cases["A"]), refusal, "en")
+        assert (warned.caution, list(warned.summary_values)) == (None, ["other_family"])
     corrected = {"incomes": {"0": "200000", "1": "0"}, "findings": "Payslips", "reason": "The family"}
     assert not await has_task_after(f"{path}/corrections", corrected)
+    assert "The family changed" not in (await office.open_page("chair", sitting_page)).text
     await office.command("chair", vote["href"], {"choice": "for"})
     warned = warn_of_outdated_reports(await world.load(world.cases["A"]), refusal, "en")
     assert (warned.caution, len(warned.summary_values["corrected_later"])) == (None, 1)
+    assert "other_family" not in warned.summary_values
     await office.command("official", *table)
 
 

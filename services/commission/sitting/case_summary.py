@@ -5,7 +5,7 @@ from typing import Any
 from services.commission.sitting.conclusions import list_expert_conclusion_versions
 from services.commission.sitting.merits import collect_merit_facts
 from shared.case.case import Case
-from shared.case.reports import ReportHistory, collect_reports
+from shared.case.reports import ReportHistory, collect_reports, does_income_count_other_family
 from shared.contracts.commission import ApplicationSentBack
 
 
@@ -37,4 +37,5 @@ def _describe_findings_of_case_check(case: Case, step: str, report: ReportHistor
         "text": report.latest.findings.text,
         "income_per_head": income.per_head.text if income else None,
         "income_limit": income.at_most if income else None,
+        "counts_other_family": does_income_count_other_family(case, report),
     }

@@ -26,6 +26,7 @@ income-per-head-above:
   kk: "Бір адамға табыс {0}, шектен жоғары"
   ru: "Доход {0} на человека, выше порога"
   en: "Income of {0} per person, above the limit"
+income-of-other-family: {kk: "Табыс есептелгеннен кейін отбасы құрамы өзгерді", ru: "Состав семьи изменился после расчёта дохода", en: "The family changed after the income was calculated"}
 income-limit-is: {kk: "Шегі – айына {0}", ru: "Порог – {0} в месяц", en: "The limit is {0} a month"}
 helped-this-year: {kk: "Биыл көмек тағайындалған ({0}): {1}", ru: "В этом году уже назначена помощь ({0}): {1}", en: "Already granted this year ({0}): {1}"}
 not-granted-twice:

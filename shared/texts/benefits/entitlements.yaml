@@ -143,6 +143,7 @@ fields:
   for_day: {title: {kk: "Қай күнге", ru: "К какому дню", en: "For the day"}}
   recorded: {title: {kk: "Өтініш беруші туралы тоқтату негізі жазылған", ru: "О заявителе записано основание прекращения", en: "A ground for stopping payments is recorded for the applicant"}}
   corrected_later: {title: {kk: "Комиссия талқылағаннан кейін түзетілген", ru: "Исправлено после обсуждения в комиссии", en: "Corrected after the commission's discussion"}}
+  other_family: {title: {kk: "Табыс есептелгеннен кейін отбасы құрамы өзгерді", ru: "Состав семьи изменился после расчёта дохода", en: "The family changed after the income was calculated"}}
   unfavourable: {title: {kk: "Қорытындысы теріс", ru: "Заключение отрицательное", en: "Unfavourable report"}}
   other_birth_date: {title: {kk: "Туған күнін тексеріңіз", ru: "Проверьте дату рождения", en: "Check the date of birth"}}
   other_name:

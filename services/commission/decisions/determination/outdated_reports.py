@@ -5,7 +5,7 @@ from dataclasses import replace
 from services.commission.decisions.determination import api, hearing
 from shared.case.case import Case
 from shared.case.people.imported_household import IncomeMissesMembers, find_outdated_income_step
-from shared.case.reports import collect_reports
+from shared.case.reports import collect_reports, does_income_count_other_family
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 
@@ -17,9 +17,20 @@ def warn_of_outdated_reports(case: Case, offer: CandidateCommand, language: Lang
         return offer
     if find_outdated_income_step(case):
         return replace(offer, caution=IncomeMissesMembers())
-    if titles := _list_reports_corrected_after_discussion(case, language):
-        return replace(offer, summary_values={**offer.summary_values, "corrected_later": titles})
-    return offer
+    warnings = {
+        "corrected_later": _list_reports_corrected_after_discussion(case, language),
+        "other_family": _list_incomes_of_other_family(case, language),
+    }
+    found = {name: titles for name, titles in warnings.items() if titles}
+    return replace(offer, summary_values={**offer.summary_values, **found})
+
+
+def _list_incomes_of_other_family(case: Case, language: Language) -> tuple[str, ...]:
+    return tuple(
+        getattr(case.get_step_action(step).title, language)
+        for step, report in collect_reports(case).items()
+        if does_income_count_other_family(case, report)
+    )
 
 
 def _list_reports_corrected_after_discussion(case: Case, language: Language) -> tuple[str, ...]:

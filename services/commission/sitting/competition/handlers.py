@@ -44,6 +44,7 @@ from shared.case.answers import create_case_calculator
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.figures import load_entered_reference_amounts
+from shared.case.people.imported_household import require_income_of_whole_family
 from shared.case.withdrawal import answer_withdrawal_requests
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
@@ -177,6 +178,7 @@ async def close_ranking(
     note = get_display_name_for_code("sitting-record", "note", choose_official_language(language))
     for case in cases:
         case.require_case_not_ended()
+        require_income_of_whole_family(case)
         conclusion = get_latest_expert_conclusion_digest(case)
         sitting.discuss_agenda_item(case.application, sitting.as_personal_data(case.application, note), at, conclusion)
         for kind in ("sit", "decide"):

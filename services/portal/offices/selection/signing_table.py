@@ -28,6 +28,7 @@ WARNING_NAMES = (
     "recorded",
     "unfavourable",
     "corrected_later",
+    "other_family",
     "other_name",
     "apply_by",
     "review_after_grant",
