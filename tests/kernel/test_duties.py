@@ -9,7 +9,7 @@ import pytest
 from shared.kernel.store import worker_duties
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
-from shared.kernel.subscriptions.subscription import run_subscription
+from shared.kernel.subscriptions.subscription import find_checkpoint, run_subscription, run_subscriptions
 from tests.kernel.loan_projection import record_loan_opened
 from tests.support.waiting import eventually, run_in_background
 
@@ -62,6 +62,20 @@ async def test_duty_is_handed_over_only_after_its_batch(workers: list[EventStore
                     assert not wanted.may_work.is_set()
                 await eventually(lambda: asyncio.sleep(0, wanted.may_work.is_set()))
             await eventually(lambda: asyncio.sleep(0, held.may_work.is_set()))  # The second worker's loop has ended.
+
+
+async def test_loop_is_told_when_another_worker_takes_its_duty(workers: list[EventStore]) -> None:
+    first, second = (worker.duties for worker in workers)
+    handed_over = asyncio.Event()
+    async with run_in_background(first.run(), second.run()):
+        with first.apply_for("loans"), first.apply_for("feed") as held:
+            await held.may_work.wait()
+            loop = run_subscriptions(workers[0], ["feed"], AsyncMock(), on_handover=handed_over.set)
+            async with run_in_background(loop):
+                await eventually(lambda: find_checkpoint(workers[0], "feed"))
+                assert not handed_over.is_set()
+                with second.apply_for("feed"):
+                    await eventually(lambda: asyncio.sleep(0, handed_over.is_set()))
 
 
 async def test_silent_worker_loses_its_duty(workers: list[EventStore], monkeypatch: pytest.MonkeyPatch) -> None:

@@ -225,11 +225,13 @@ async def run_subscriptions(
     event_filter: str = ALL_EVENTS_FILTER,
     limit: int = BATCH_SIZE,
     pacer: BatchPacer | None = None,
+    on_handover: Callable[[], None] | None = None,
 ) -> None:
     """Run several subscriptions in one loop. Events are read once for all subscriptions at the same checkpoint.
 
     A subscription that lags, for example after a rebuild, takes turns with the others until it catches up. The
-    `pacer` pauses the loop only when all have caught up. The loop waits while another worker has its duty.
+    `pacer` pauses the loop only when all have caught up. While another worker has its duty, the loop calls
+    `on_handover` and waits.
     """
     target, wakeup, backoff = target or source, asyncio.Event(), _SubscriptionPollingState(limit, limit, pacer)
     checkpoints: dict[str, EventStorePosition] = {}  # the subscription that has waited longest comes first
@@ -240,6 +242,8 @@ async def run_subscriptions(
     ):
         while True:
             wakeup.clear()
+            if on_handover and not duty.may_work.is_set():
+                on_handover()
             try:
                 async with duty.take_turn() as has_waited:
                     if has_waited or not checkpoints:

@@ -51,8 +51,6 @@ MIN_SUBJECTS_FOR_WORKER_PROCESSES = 300
 
 Further subjects are computed in worker processes, so that requests stay fast.
 """
-IDLE_WORKERS_SECONDS = 10
-"""The processes end if no batch follows in this time, because another worker has then taken the feed over."""
 
 
 class FeedBuilder:
@@ -61,7 +59,6 @@ class FeedBuilder:
     def __init__(self, store: EventStore, vault: KeyVault) -> None:
         self.store, self.vault = store, vault
         self._workers: ProcessPoolExecutor | None = None
-        self._idle_timer: asyncio.TimerHandle | None = None
         self._subjects_computed_while_behind = 0
 
     async def process_batch(self, batch: SubscriptionBatch) -> bool:
@@ -69,8 +66,6 @@ class FeedBuilder:
 
         Return whether the feed is still far behind the event store. Raise CheckpointMovedByAnotherWorker.
         """
-        if self._idle_timer:
-            self._idle_timer.cancel()
         is_behind: bool = await self.store.pool.fetchval(IS_FEED_MORE_THAN_ONE_BATCH_BEHIND_SQL, *batch.last)
         BYPASS_CACHE.set(is_behind)
         if not is_behind:
@@ -86,8 +81,6 @@ class FeedBuilder:
                 )
             await projections.commit_feed_rows_and_checkpoint(self.store, batch, row_version, results)
         self._subjects_computed_while_behind += len(results) if is_behind else 0
-        if self._workers:
-            self._idle_timer = asyncio.get_running_loop().call_later(IDLE_WORKERS_SECONDS, self.stop_workers)
         return is_behind
 
     def stop_workers(self) -> None:

@@ -75,7 +75,12 @@ class AgencyFeed:
 
         try:
             await run_subscriptions(
-                self.store, [self.name], process_batch, event_filter=FEED_INPUT_EVENTS_FILTER_SQL, limit=BATCH_SIZE
+                self.store,
+                [self.name],
+                process_batch,
+                event_filter=FEED_INPUT_EVENTS_FILTER_SQL,
+                limit=BATCH_SIZE,
+                on_handover=builder.stop_workers,
             )
         finally:
             builder.stop_workers()
