@@ -58,8 +58,8 @@ quick test-area test parallel-tests test-all coverage torture simulate: export P
 quick: lint types ## run lint, types and the tests that need no server or browser
 	@$(PYTEST_PARALLEL) -q -m "not server"
 
-test-area: $(VENV)/.installed-test ## run the tests of one folder or file below tests (AREA=intake/disputes)
-	@$(BIN)/pytest -q tests/$(or $(AREA),$(error Name the area, as in AREA=intake/disputes))
+test-area: $(VENV)/.installed-test ## run the tests of one folder or file below tests (AREA=commission/sitting)
+	@$(BIN)/pytest -q tests/$(or $(AREA),$(error Name the area, as in AREA=commission/sitting))
 
 # mypy runs beside the tests, to use the processor while they wait for servers.
 test: prerequisites lint browser ## run lint, types and all tests except the exhaustive variations
