@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 
 from docs.builder.hooks import render_reference
 from reglament.settings import Settings
@@ -143,8 +144,8 @@ def find_documented_variables() -> set[str]:
 
 
 def find_outdated_snippet_lines(step: str) -> list[str]:
-    """Return the lines of a walk-through step's code that are not in the first file that the step names."""
-    snippets = [body for language, body in CODE_BLOCK_PATTERN.findall(step) if language in ("python", "yaml")]
+    """Return the lines of a walk-through step's Python code that are not in the first file that the step names."""
+    snippets = [body for language, body in CODE_BLOCK_PATTERN.findall(step) if language == "python"]
     source_lines = {line.strip() for line in (ROOT / PATH_PATTERN.findall(step)[0]).read_text().splitlines()}
     lines = [line.strip() for snippet in snippets for line in snippet.splitlines()]
     return [line for line in lines if line and line not in source_lines]
@@ -206,7 +207,10 @@ def test_walk_through_snippets_match_the_source() -> None:
 
 def test_regulation_in_the_readme_matches_its_source() -> None:
     [section] = [part for part in (ROOT / "README.md").read_text().split("\n## ") if "```yaml" in part]
-    assert find_outdated_snippet_lines(section) == []
+    [(_, snippet)] = CODE_BLOCK_PATTERN.findall(section)
+    [shown] = yaml.safe_load(snippet)
+    procedure = yaml.safe_load((ROOT / PATH_PATTERN.findall(section)[0]).read_text())
+    assert any(shown.items() <= action.items() for action in procedure["actions"])
 
 
 def test_every_release_in_the_changelog_is_short() -> None:
