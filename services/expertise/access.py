@@ -1,12 +1,13 @@
 """The URL prefix, role checks and read access rules that the expertise service's routes share."""
 
-from datetime import datetime
 from typing import Annotated
 
 from fastapi import Depends
 
 from services.expertise.refusals import ExpertsWithheld, NotAnAssignedExpert
 from shared.case.case import Case
+from shared.case.people.expert_secrecy import can_know_experts
+from shared.case.people.parties import CallerIdentity
 from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
     CaseAccessScope,
@@ -14,9 +15,9 @@ from shared.case.people.read_access import (
     can_read_case_part,
     require_may_read_case_part,
 )
-from shared.case.people.representation import can_act_for_applicant
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.access import allow_roles
 
 API_PREFIX = "/api/expertise/v1"
@@ -24,14 +25,14 @@ API_PREFIX = "/api/expertise/v1"
 CallerWithReadAccess = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.EXAMINATION]))]
 
 
-def require_expert_examination_access(caller: Caller, case: Case, now: datetime) -> None:
+async def require_expert_examination_access(work: UnitOfWork, identity: CallerIdentity, case: Case) -> None:
     """Check that the caller may read a case's expert examination.
 
     Raises NotAnAssignedExpert, ExpertsWithheld or CallerLacksRoleInGovernmentOffice.
     """
-    scope = CaseAccessScope.from_case(case)
+    caller, scope = identity.caller, CaseAccessScope.from_case(case)
     if caller.has_role(Role.INSTITUTE_EXPERT) and not can_read_case_part(caller, CasePart.EXAMINATION, scope):
         raise NotAnAssignedExpert
     require_may_read_case_part(caller, CasePart.EXAMINATION, scope)
-    if can_act_for_applicant(case, caller, now):
+    if not await can_know_experts(work, identity, case, CasePart.EXAMINATION):
         raise ExpertsWithheld

@@ -12,6 +12,7 @@ from services.expertise.handlers import find_drafts, load_examination
 from services.expertise.refusals import ApplicationNotUnderExamination
 from services.expertise.report.available_commands import list_commands_for_filing_reports
 from shared.case.loading import load_case
+from shared.case.people.parties import is_caller_party_to_case
 from shared.case.refusals import NoSuchStep
 from shared.identity.roles import ACCOUNT_ROLES
 from shared.identity.tokens import Caller
@@ -22,7 +23,7 @@ from shared.web.available_commands.selection import SelectedCommands
 from shared.web.available_commands.time_limits import list_suspend_resume_extend_commands
 from shared.web.available_commands.typed_fields import shows_earlier_answers
 from shared.web.command_execution import get_service_node
-from shared.web.command_request import log_data_access
+from shared.web.command_request import identify_caller, log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
@@ -48,6 +49,8 @@ async def list_application_commands(
         examination = await load_examination(work, case)
         own = await find_drafts(work, examination, caller.account) if caller.account in examination.experts else None
         offers += list_examination_commands(case, examination, own.drafts if own else {}, caller, language)
+        if await is_caller_party_to_case(work, identify_caller(request, caller), case):
+            offers = [offer for offer in offers if offer.name != "replace-expert"]  # its URL names the expert
     if offers or case.is_this_service_responsible:
         offers += list_suspend_resume_extend_commands(case, language)
     commands = await filter_available_commands(request, selection.apply(offers, case), case)

@@ -18,8 +18,10 @@ from services.expertise.schemas import (
 from shared.case.case import Case
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.examination import EXAMINATION_STEP_KIND
+from shared.case.people.expert_secrecy import can_know_experts
 from shared.case.people.officials import load_names_of_officials
-from shared.case.people.read_access import CaseAccessScope, CasePart, can_know_experts, can_read_case_part
+from shared.case.people.parties import CallerIdentity, is_caller_party_to_case
+from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.case.people.representation import can_act_for_applicant
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
 from shared.identity.tokens import Caller
@@ -62,12 +64,13 @@ async def load_readable_conclusions(
 ) -> ReadableConclusions:
     """The caller's access must have been checked. A case's file gets copies, because it is handed to the applicant."""
     versions = [] if case.is_erased else await _load_conclusions(work, case)
-    are_signed = await can_know_experts(work.store, case, caller, work.now, CasePart.CONCLUSION)
+    identity = CallerIdentity(caller, secret)
+    are_signed = await can_know_experts(work, identity, case, CasePart.CONCLUSION)
     if is_applicant := can_act_for_applicant(case, caller, work.now):
         versions = versions if case.progress.ended or find_latest_hearing(case) else []
     elif not (are_signed or can_read_case_part(caller, CasePart.SITTINGS, CaseAccessScope.from_case(case))):
         versions = []
-    if is_applicant or for_file:
+    if is_applicant or for_file or (versions and await is_caller_party_to_case(work, identity, case)):
         versions = [version for version in versions if await _was_written_for_applicant(secret, work, version)]
     return ReadableConclusions(versions, are_signed and not for_file)
 

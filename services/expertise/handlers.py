@@ -40,7 +40,7 @@ from services.expertise.refusals import (
 from shared.case.case import Case
 from shared.case.examination import EXAMINATION_STEP_KIND
 from shared.case.loading import load_case
-from shared.case.people.parties import select_officials_who_are_parties
+from shared.case.people.parties import require_caller_not_party_to_case, select_officials_who_are_parties
 from shared.case.uploads import require_uploaded_files
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, copy_without_signatures
@@ -85,6 +85,7 @@ async def replace_expert(
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_HEAD, command
     )
+    await require_caller_not_party_to_case(work, acting.identity, case)  # before a refusal shows who is no expert
     await _require_eligible_experts(work, case, [command.by])
     await work.load_person_keys([expert])
     examination.replace_expert(expert, command.by, Personal(person=expert, text=command.reason), at)

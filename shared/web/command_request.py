@@ -8,6 +8,7 @@ from uuid import UUID
 
 from fastapi import Depends, Request
 
+from shared.case.people.parties import CallerIdentity
 from shared.documents.issuing import DocumentIssuer
 from shared.eds.command_signer import CommandSignatureRecorder, SigningMode
 from shared.identity.roles import Role
@@ -173,6 +174,10 @@ async def begin_unit_of_work_for_reading(request: Request, caller: Caller) -> Un
     """Start a unit of work for a request that only reads."""
     role = caller.grants[0].role if caller.grants else Role.SYSTEM
     return await get_service_node(request).begin_unit_of_work(build_event_actor(caller, role))
+
+
+def identify_caller(request: Request, caller: Caller) -> CallerIdentity:
+    return CallerIdentity(caller, request.app.state.secret)
 
 
 async def log_data_access(request: Request, caller: Caller, subjects: Iterable[UUID | str]) -> None:

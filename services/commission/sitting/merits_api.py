@@ -9,11 +9,11 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.projections import MAX_CASES_PER_QUERY, query_readable_case_entries
 from services.commission.sitting.merits import MeritsResponse, calculate_merits
 from shared.case.loading import load_case
+from shared.case.people.expert_secrecy import can_know_experts
 from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
     CaseAccessScope,
     CasePart,
-    can_know_experts,
     can_read_case_part,
     require_read_access,
 )
@@ -21,7 +21,7 @@ from shared.case.people.representation import can_act_for_applicant
 from shared.identity.tokens import Caller
 from shared.refusal import NotFound
 from shared.web.access import allow_roles
-from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
+from shared.web.command_request import begin_unit_of_work_for_reading, identify_caller, log_data_access
 from shared.web.language import RequestLanguage
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["sittings"])
@@ -43,7 +43,7 @@ async def get_merits(
     merits = (await calculate_merits(work, [case], language))[application]
     await log_data_access(request, caller, [application])
     reads_sittings = can_read_case_part(caller, CasePart.SITTINGS, CaseAccessScope(case.registered.provider))
-    if reads_sittings or await can_know_experts(work.store, case, caller, work.now, CasePart.CONCLUSION):
+    if reads_sittings or await can_know_experts(work, identify_caller(request, caller), case, CasePart.CONCLUSION):
         return merits
     return merits.model_copy(update={"recommended": None, "is_corrected": False, "awarded": None})
 

@@ -18,7 +18,6 @@ from services.notification.new_work.rules import load_new_tasks_email_settings
 from services.notification.queues.access import (
     build_deputy_task_filter,
     build_work_queue_filter,
-    load_ids_that_make_official_a_party,
 )
 from services.notification.queues.projections import FIRST_PAGE_KEY, fetch_new_tasks
 from services.notification.queues.schemas import WorkQueueTaskResponse, build_task_responses
@@ -27,6 +26,7 @@ from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
 from shared.calendar.reason import format_day
 from shared.calendar.today import date_in_default_zone
+from shared.case.people.parties import load_ids_that_make_official_a_party
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow

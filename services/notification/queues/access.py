@@ -10,10 +10,7 @@ from uuid import UUID
 from services.notification.deadline.rules import load_escalation_rules
 from services.notification.queues.projections import OfficeRoleTaskSelector, WorkQueueFilter
 from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID
-from shared.case.people.officials import load_iins_of_officials
-from shared.case.people.parties import find_cases_listing_person_as_recipient
 from shared.identity.roles import AccountRoleGrant, Role
-from shared.kernel.commands.unit_of_work import UnitOfWork
 
 ROLES_WITH_WORK_QUEUE = (
     Role.CHANCELLERY,
@@ -26,16 +23,6 @@ ROLES_WITH_WORK_QUEUE = (
     Role.INSTITUTE_HEAD,
     Role.INSTITUTE_EXPERT,
 )
-
-
-async def load_ids_that_make_official_a_party(work: UnitOfWork, account: UUID) -> list[str]:
-    """Return the identifiers by which a case may name this official as a party. The work queue hides such cases.
-
-    These are the account id, the IIN, and the ids of the lists of recipients that name the official. They are compared
-    with the column `parties` of the work queue.
-    """
-    numbers = await load_iins_of_officials(work, [account])
-    return [str(account), *numbers.values(), *await find_cases_listing_person_as_recipient(work.store, account)]
 
 
 def build_work_queue_filter(

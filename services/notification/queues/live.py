@@ -15,7 +15,6 @@ from services.notification.deputies.projections import fetch_absent_officials_by
 from services.notification.queues.access import (
     ROLES_WITH_WORK_QUEUE,
     build_work_queue_filter,
-    load_ids_that_make_official_a_party,
 )
 from services.notification.queues.my_work import END_OF_TIME, load_open_tasks_page
 from services.notification.queues.schemas import MyOpenTasksPage
@@ -25,6 +24,7 @@ from services.notification.queues.versions import (
     fetch_read_model_marker,
     format_queue_version,
 )
+from shared.case.people.parties import load_ids_that_make_official_a_party
 from shared.identity.tokens import Caller
 from shared.kernel.node import ServiceNode
 from shared.web.access import require_any_role

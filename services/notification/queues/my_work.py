@@ -10,7 +10,6 @@ from services.notification.deputies.projections import fetch_absent_officials_co
 from services.notification.queues.access import (
     build_deputy_task_filter,
     build_work_queue_filter,
-    load_ids_that_make_official_a_party,
 )
 from services.notification.queues.projections import (
     FIRST_PAGE_KEY,
@@ -29,6 +28,7 @@ from services.notification.queues.schemas import (
 )
 from services.notification.queues.tasks import FAR_FUTURE_DEADLINE
 from shared.calendar.today import end_of_day
+from shared.case.people.parties import load_ids_that_make_official_a_party
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.postgres.pool import DbConnection

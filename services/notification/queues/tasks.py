@@ -53,8 +53,7 @@ from shared.case.people.address import get_applicant_address, is_home_visit
 from shared.case.people.holders import find_task_holder, list_task_participants
 from shared.case.people.imported_household import find_outdated_income_step
 from shared.case.people.parties import (
-    get_applicant_and_representative_accounts,
-    get_iins_of_parties_without_linked_account,
+    list_ids_of_parties,
 )
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext
@@ -153,13 +152,7 @@ def _build_task_columns_from_case(case: Case) -> dict[str, object]:
     return {
         "subject": case.subject,
         "provider": case.registered.provider,
-        "parties": sorted(
-            {
-                case.subject,
-                *map(str, get_applicant_and_representative_accounts(case)),
-                *get_iins_of_parties_without_linked_account(case),
-            }
-        ),
+        "parties": list_ids_of_parties(case),
         "applicant": case.corrected_fields.get("applicant.name", case.registered.applicant.name.text),
     }
 

@@ -513,12 +513,12 @@ done-late: {kk: "кешігіп орындалды", ru: "сделано с оп
 counts-no-more: {kk: "Енді есепке алынбайды", ru: "Больше не учитывается", en: "No longer counts"}
 who-opened: {kk: "Деректерді кім ашты", ru: "Кто открывал данные", en: "Who opened the data"}
 who-opened-how:
-  kk: Мұнда лауазымды адамдар мен сыртқы ұйымдардың әр ашқаны жазылады. Адамның өз деректерін қарағаны жазылмайды.
-  ru: Записано каждое открытие должностными лицами и внешними организациями. Когда человек смотрит своё, это не записывается.
-  en: Every access by an official or another agency is recorded. Access to one's own data is not.
+  kk: Мұнда лауазымды адамдар мен сыртқы ұйымдардың әр ашқаны жазылады. Адамның өз деректерін қарағаны жазылмайды. Сараптамасы бар өз ісіңізді кім ашқаны сізге көрсетілмейді.
+  ru: Записано каждое открытие должностными лицами и внешними организациями. Когда человек смотрит своё, это не записывается. Кто открывал ваше собственное дело с экспертизой, вам не показывается.
+  en: Every access by an official or another agency is recorded. Access to one's own data is not. You are not shown who opened a case of your own that has an examination.
 opened-last: {kk: "Соңғы рет: {0}", ru: "В последний раз: {0}", en: "Last: {0}"}
 opened-times: {kk: "Барлығы {0} рет", ru: "Всего {0} раз|Всего {0} раза|Всего {0} раз", en: "Once|{0} times"}
-nobody-opened: {kk: "Ешкім ашқан жоқ.", ru: "Никто не открывал.", en: "Nobody has opened this data."}
+nobody-opened: {kk: "Көрсетілетін жазба жоқ.", ru: "Нет записей для показа.", en: "There are no entries to show."}
 regulations: {kk: "Регламенттер", ru: "Регламенты", en: "Regulations"}
 begin-here:
   kk: "Қазір бірде-бір регламент күшінде емес. Өзіңіздікін жариялаңыз немесе дайынының бірін ашып, өз өңіріңізге енгізіңіз."

@@ -63,6 +63,18 @@ def get_iins_of_parties_without_linked_account(case: Case) -> set[str]:
     return {number for number in numbers if number}
 
 
+def list_ids_of_parties(case: Case) -> list[str]:
+    """Return what a read model stores to hide a case from its parties. The case's id stands for its list of recipients."""
+    accounts = map(str, get_applicant_and_representative_accounts(case))
+    return sorted({case.subject, *accounts, *get_iins_of_parties_without_linked_account(case)})
+
+
+async def load_ids_that_make_official_a_party(work: UnitOfWork, account: UUID) -> list[str]:
+    """Return the ids by which `list_ids_of_parties` may name this official."""
+    numbers = await load_iins_of_officials(work, [account])
+    return [str(account), *numbers.values(), *await find_cases_listing_person_as_recipient(work.store, account)]
+
+
 async def _load_iins_of_parties(work: UnitOfWork, case: Case) -> set[str]:
     """A successor's registration lacks the people whom a recalculation had added to its predecessors."""
     numbers = get_iins_of_parties_without_linked_account(case)

@@ -227,20 +227,10 @@ async def require_read_access(store: EventStore, case: Case, caller: Caller, now
     Raises the same errors as `require_may_read_case_part`.
     """
     if not can_act_for_applicant(case, caller, now):
-        require_may_read_case_part(caller, CasePart.FILE, await _load_scope(store, case, caller, CasePart.FILE))
+        require_may_read_case_part(caller, CasePart.FILE, await load_access_scope(store, case, caller, CasePart.FILE))
 
 
-async def can_know_experts(store: EventStore, case: Case, caller: Caller, now: datetime, part: CasePart) -> bool:
-    """Return whether the caller may read this part, which shows who the experts are.
-
-    The applicant and the representative may not, whatever other roles they hold.
-    """
-    if can_act_for_applicant(case, caller, now):
-        return False
-    return can_read_case_part(caller, part, await _load_scope(store, case, caller, part))
-
-
-async def _load_scope(store: EventStore, case: Case, caller: Caller, part: CasePart) -> CaseAccessScope:
+async def load_access_scope(store: EventStore, case: Case, caller: Caller, part: CasePart) -> CaseAccessScope:
     """Return the case's scope, with the invited members only if the caller's access depends on them."""
     scope, readers = CaseAccessScope.from_case(case), READER_ROLES_BY_CASE_PART[part]
     is_member = any(readers.get(grant.role) is RequiredRelationToCase.INVITED_MEMBER for grant in caller.grants)

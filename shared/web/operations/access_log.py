@@ -6,6 +6,7 @@ from uuid import UUID
 from fastapi import APIRouter, Query, Request
 from pydantic import Field, computed_field
 
+from shared.case.people.expert_secrecy import select_own_cases_with_experts
 from shared.case.people.officials import load_names_of_officials
 from shared.contracts.schema_names import published_as
 from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
@@ -14,6 +15,7 @@ from shared.pagination import Cursor, Page, PageSize
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
 from shared.web.command_execution import get_service_node
+from shared.web.command_request import identify_caller
 from shared.web.language import RequestLanguage
 from shared.web.operations.access import AuditorCaller
 
@@ -39,7 +41,7 @@ def add_access_log_routes(router: APIRouter) -> None:
 
 async def _list_access_log_entries(
     request: Request,
-    _: AuditorCaller,
+    caller: AuditorCaller,
     language: RequestLanguage,
     subject: Annotated[
         list[UUID] | None, Query(max_length=MAX_IDS_IN_ACCESS_LOG_FILTER, description="Only these subjects")
@@ -47,8 +49,10 @@ async def _list_access_log_entries(
     cursor: Cursor = None,
     limit: PageSize = 50,
 ) -> Page[PersonalDataAccessResponse]:
+    """The caller's own cases with an examination are left out, so a page can be short or empty and have a `next`."""
     work = await get_service_node(request).begin_unit_of_work()
     page = await access_log.list_access_log_entries(work.store.pool, subject, cursor, limit)
+    own = await select_own_cases_with_experts(work, identify_caller(request, caller), (o.subject for o in page.items))
     officials = await load_names_of_officials(work, {opening.account for opening in page.items})
     items = [
         PersonalDataAccessResponse(
@@ -57,6 +61,7 @@ async def _list_access_log_entries(
             what=describe_data_read_by_route(o.route, language),
         )
         for o in page.items
+        if o.subject not in own
     ]
     return Page(items=items, next=page.next)
 

@@ -8,6 +8,7 @@ from uuid import UUID
 from fastapi import APIRouter, Request
 from pydantic import BaseModel, Field
 
+from shared.case.people.expert_secrecy import select_own_cases_with_experts
 from shared.case.people.read_access import CasePart, can_read_every_case
 from shared.contracts.schema_names import published_as
 from shared.kernel.store.lookups import find_application_numbers, find_event_types
@@ -17,9 +18,9 @@ from shared.refusal import NotFound, Refused
 from shared.texts.texts import get_display_name_for_code, load_display_names
 from shared.transport import dead_letters
 from shared.transport.dead_letters import DeadLetterCipher, KafkaRecordLocation
-from shared.transport.wire import InvalidKafkaRecord
+from shared.transport.wire import EVENT_METADATA_HEADER, InvalidKafkaRecord
 from shared.web.command_execution import get_service_node
-from shared.web.command_request import log_data_access
+from shared.web.command_request import identify_caller, log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.operations.access import (
     REQUIRE_IDEMPOTENCY_KEY,
@@ -77,7 +78,7 @@ class RawKafkaRecordResponse(BaseModel):
     key: str | None
     value: str | None
     headers: list[tuple[str, str]]
-    withheld: bool = Field(description="`value` is null, because the caller is only an operator")
+    withheld: bool = Field(description="`value` is null, because the caller is only an operator, or a party")
 
 
 def add_dead_letter_routes(router: APIRouter) -> None:
@@ -168,17 +169,24 @@ async def _list_dead_letter_records(request: Request, _: OperatorOrAuditorCaller
 async def _get_dead_letter_record(request: Request, record: str, caller: OperatorCaller) -> RawKafkaRecordResponse:
     """Return the raw content of a dead-lettered Kafka record.
 
-    Its `value` may contain personal data, so it is returned only if the caller is also an auditor.
+    Its `value` may contain personal data, so it is returned only if the caller is also an auditor. A party to a
+    case with an examination gets neither the value nor the header that names the author.
     """
     raw = await dead_letters.load_dead_letter(
         get_service_node(request).store, _decode_record_location(record), _build_dead_letter_cipher(request)
     )
     if raw is None:
         raise NotFound
-    headers = [(name, _encode_base64(value) or "") for name, value in raw.headers]
-    is_withheld = not can_read_every_case(caller, CasePart.EVENTS)
+    work, subjects = await get_service_node(request).begin_unit_of_work(), _parse_subject_ids_from_kafka_key(raw.key)
+    is_own = bool(await select_own_cases_with_experts(work, identify_caller(request, caller), map(str, subjects)))
+    headers = [
+        (name, _encode_base64(value) or "")
+        for name, value in raw.headers
+        if not (is_own and name == EVENT_METADATA_HEADER)
+    ]
+    is_withheld = is_own or not can_read_every_case(caller, CasePart.EVENTS)
     if not is_withheld:
-        await log_data_access(request, caller, _parse_subject_ids_from_kafka_key(raw.key))
+        await log_data_access(request, caller, subjects)
     value = None if is_withheld else _encode_base64(raw.value)
     return RawKafkaRecordResponse(
         topic=raw.topic, key=_encode_base64(raw.key), value=value, headers=headers, withheld=is_withheld

@@ -11,8 +11,10 @@ from pydantic import BaseModel, Field, Json
 from pydantic_core import from_json, to_json
 
 from shared.case.erasure import build_redacted_events_of_erased_persons
+from shared.case.people.expert_secrecy import select_own_cases_with_experts
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
 from shared.case.people.read_access import CasePart, can_read_every_case
+from shared.contracts.conversation import FileUploaded
 from shared.contracts.intake import (
     ActPapersPublished,
     CalendarAmended,
@@ -32,7 +34,7 @@ from shared.kernel.store.lookups import find_events_by_trace
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.command_execution import get_service_node
-from shared.web.command_request import log_data_access
+from shared.web.command_request import identify_caller, log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.operations.access import OperatorOrAuditorCaller
 
@@ -73,6 +75,7 @@ class FactShown(BaseModel):
     """An integration event as this service stores it. Personal fields stay encrypted.
 
     An operator who is not also an auditor gets only the step, the times and the ids in `data` of an event about people.
+    So does a party to a case with an examination, who is not told the events' authors either.
     After an erasure, the person's sensitive fields are blank even if they are stored unencrypted.
     """
 
@@ -90,7 +93,9 @@ class FactShown(BaseModel):
     origin: str | None = Field(description="The service that it was copied from; null for an own event")
     data: Json[Any]
     meta: Json[Any]
-    withheld: bool = Field(description="Fields were left out of `data`, because the caller is only an operator")
+    withheld: bool = Field(
+        description="Fields were left out of `data`, because the caller is only an operator, or a party"
+    )
 
 
 def _build_event_response(
@@ -161,9 +166,20 @@ async def _build_event_responses(
         if official.name != UNKNOWN_NAME_PLACEHOLDER
     }
     blanked = await build_redacted_events_of_erased_persons(work, rows)
-    return [
-        _build_event_response(row, blanked.get(row.id, row.data), names_by_account, language, whole) for row in rows
-    ]
+    own = await select_own_cases_with_experts(work, identify_caller(request, caller), (row.subject for row in rows))
+    responses = []
+    for row in rows:
+        is_own, data = row.subject in own, blanked.get(row.id, row.data)
+        response = _build_event_response(row, data, names_by_account, language, whole and not is_own)
+        # An upload names no case, but shares its trace with the expert's opinion.
+        responses.append(_remove_author(response) if is_own or row.type == FileUploaded.name() else response)
+    return responses
+
+
+def _remove_author(event: FactShown) -> FactShown:
+    """The hash goes too, because it would confirm a guess of the author."""
+    meta = {name: value for name, value in event.meta.items() if name not in ("account", "hash")}
+    return event.model_copy(update={"by": None, "meta": meta})
 
 
 def _get_actor_account(row: EventRow) -> str:

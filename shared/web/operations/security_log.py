@@ -9,7 +9,9 @@ from fastapi import APIRouter, Query, Request
 from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.case.loading import load_regulation_edition_contents
+from shared.case.people.expert_secrecy import select_own_cases_with_experts
 from shared.case.people.providers import build_provider_and_office_titles
+from shared.identity.tokens import Caller
 from shared.kernel.store.security_log import SecurityEntry, SecurityLogFilter, list_security_entries
 from shared.kernel.store.security_log import SecurityEntryKind as Kind
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
@@ -17,6 +19,7 @@ from shared.procedure.basics import TrilingualName
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code, load_display_names, load_problem_texts
 from shared.web.command_execution import get_service_node
+from shared.web.command_request import identify_caller
 from shared.web.language import RequestLanguage
 from shared.web.operations.access import AuditorCaller
 
@@ -50,7 +53,7 @@ def add_security_log_route(router: APIRouter) -> None:
 
 async def list_security_log(
     request: Request,
-    _: AuditorCaller,
+    caller: AuditorCaller,
     language: RequestLanguage,
     account: Annotated[UUID | None, Query(description="Only entries by or about this account")] = None,
     kind: Annotated[list[Kind] | None, Query(max_length=len(Kind), description="Only these kinds")] = None,
@@ -61,10 +64,27 @@ async def list_security_log(
 ) -> Page[SecurityLogItem]:
     store = get_service_node(request).store
     before = decode_cursor(cursor, tuple[AwareDatetime, UUID]) if cursor else None
-    entries = await list_security_entries(store.pool, SecurityLogFilter(account, kind, since, until), before, limit + 1)
+    entries = await _list_readable_entries(
+        request, caller, SecurityLogFilter(account, kind, since, until), before, limit + 1
+    )
     titles = build_provider_and_office_titles(await load_regulation_edition_contents(store))
     items = [_build_security_log_item(entry, titles, language) for entry in entries[:limit]]
     return Page(items=items, next=items[-1].cursor if len(entries) > limit else None)
+
+
+async def _list_readable_entries(
+    request: Request, caller: Caller, wanted: SecurityLogFilter, before: tuple[datetime, UUID] | None, count: int
+) -> list[SecurityEntry]:
+    """Skip the refusals in the caller's own cases with experts, and read on, because a gap would show the expert too."""
+    work, identity = await get_service_node(request).begin_unit_of_work(), identify_caller(request, caller)
+    readable: list[SecurityEntry] = []
+    while True:
+        entries = await list_security_entries(work.store.pool, wanted, before, count)
+        own = await select_own_cases_with_experts(work, identity, (e.details.get("application") for e in entries))
+        readable += [entry for entry in entries if entry.details.get("application") not in own]
+        if len(entries) < count or len(readable) >= count:
+            return readable[:count]
+        before = entries[-1].at, entries[-1].id
 
 
 def _build_security_log_item(

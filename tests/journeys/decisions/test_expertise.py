@@ -20,12 +20,22 @@ from reglament.demo.people import EXPERT_USERNAMES
 from reglament.examples.loading import load_example_case
 from services.expertise import conclusion_reading
 from services.expertise.draft import ExpertDrafts
+from shared.case.uploads import build_upload_subject
 from shared.contracts.intake import ActPapersPublished
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.published import build_subject_id_for_legal_act
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
+from shared.pagination import encode_cursor
+from shared.transport.dead_letters import (
+    DeadLetterCipher,
+    KafkaRecordLocation,
+    RejectedKafkaRecord,
+    discard_dead_letter,
+    save_dead_letters,
+)
+from shared.transport.wire import EVENT_METADATA_HEADER, KafkaRecord
 from tests.browser.plain_page import read_text
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.erasure import erase_applicant, open_path
@@ -478,6 +488,38 @@ class TestInstituteRegister:
         assert {REGISTER, f"{REGISTER}/export"} <= {entry["route"] for entry in routes}
 
 
+async def hire_party_and_colleague(installation: Installation, case: StepwiseDriver) -> tuple[Client, Client]:
+    """Both have the roles that read most. The party is a representative whom the case knows only by the IIN."""
+    number, roles = installation.new_iin(), ["institute-head", "head", "auditor", "operator"]
+    naming = {"representative": {"name": "Самат Оспанов", "number": number}, "documents": POWER_OF_ATTORNEY_DOCUMENTS}
+    await case.send_command("clerk", f"{INTAKE}/applications/{case.application}/representative", naming)
+    await installation.wait_until_consistent(case.application)
+    offices = [case.stage.provider_code]
+    party = await hire_official(installation, roles, offices, number)
+    return party.client, (await hire_official(installation, roles, offices)).client
+
+
+async def test_commands_and_dead_letters_show_a_party_no_expert(installation: Installation) -> None:
+    case = await play_until_experts_assigned(installation)
+    await case.send_command(COLLEAGUE, expertise_path(case, "conflicts"), {"reason": "A cousin."})
+    party, colleague = await hire_party_and_colleague(installation, case)
+    commands = f"{EXPERTISE}/applications/{case.application}/commands"
+    offers = [json.dumps(await reader.get(commands)) for reader in (party, colleague)]
+    assert [case.stage.accounts[COLLEAGUE] in text for text in offers] == [False, True]
+    wrong_guess = expertise_path(case, "experts", case.stage.accounts["clerk"], "replacement")
+    request = {"by": case.stage.accounts["executor"], "reason": "A guess."}
+    assert (await installation.send(party, wrong_guess, request)).json()["code"] == "own-case"
+
+    store, location = installation.system.nodes["intake"].store, KafkaRecordLocation("cluster", "ExpertsNamed", 0, 7)
+    record = KafkaRecord(location.topic, case.application.encode(), b"{}", ((EVENT_METADATA_HEADER, b"{}"),))
+    async with store.pool.acquire() as connection:
+        cipher = DeadLetterCipher(installation.system.home.secret)
+        await save_dead_letters(connection, cipher, [RejectedKafkaRecord(location, record, "damaged")])
+    shown = [await reader.get(f"{INTAKE}/records/parked/{encode_cursor(*location)}") for reader in (party, colleague)]
+    await discard_dead_letter(store, location)
+    assert [(bool(one["value"]), bool(one["headers"])) for one in shown] == [(False, False), (True, True)]
+
+
 class TestExpertsWork:
     """One case goes from a draft to an erasure, and each stage shows who may read what."""
 
@@ -487,7 +529,7 @@ class TestExpertsWork:
         await self.ask_applicant(installation, case)
         report = await self.draft_and_give_opinion(installation, case)
         await self.conclude(installation, case)
-        await self.list_examinations_as_representative(installation, case)
+        await self.read_everything_as_representative(installation, case, report)
         await installation.send_ok(
             await case.get_applicant_client(), f"{INTAKE}/applications/{case.application}/withdrawal", {}
         )
@@ -567,22 +609,40 @@ class TestExpertsWork:
         await page.submit({"reason": "A slip."}, status=409)
         assert "Nothing in the conclusion has changed" in page.read("#errors")
 
-    async def list_examinations_as_representative(self, installation: Installation, case: StepwiseDriver) -> None:
-        head = await hire_official(installation, ["institute-head"], [case.stage.provider_code])
-
-        async def is_listed() -> list[bool]:
-            await installation.wait_until_consistent(case.application)
-            lists = [await head.client.get(path, limit=200) for path in (REGISTER, f"{EXPERTISE}/expertises")]
-            return [case.application in json.dumps(listed) for listed in lists]
-
-        assert await is_listed() == [True, True]
-        naming = {
-            "representative": {"name": "Марат Оспанов", "number": head.number, "until": "2020-12-31"},
-            "documents": POWER_OF_ATTORNEY_DOCUMENTS,
-        }
-        clerk = await case.stage.get_client("clerk")
-        await installation.send_ok(clerk, f"{INTAKE}/applications/{case.application}/representative", naming)
-        assert await is_listed() == [False, False]
+    async def read_everything_as_representative(
+        self, installation: Installation, case: StepwiseDriver, report: str
+    ) -> None:
+        own, experts = f"applications/{case.application}", [case.stage.accounts[e] for e in EXPERT_USERNAMES]
+        party, colleague = await hire_party_and_colleague(installation, case)
+        await open_path(installation, await case.stage.get_client(LEAD), f"{INTAKE}/{own}/notes")  # a logged refusal
+        events = await colleague.get(f"{INTAKE}/{own}/facts")
+        opinion = next(event for event in events if event["type"] == "ExpertAnswered")
+        [digest] = opinion["data"]["reports"][experts[1]]
+        upload = build_upload_subject((await installation.load_case("intake", case.application)).person, digest)
+        assert [event["by"] for event in await party.get(f"{INTAKE}/facts/{upload}")] == [None]
+        naming_experts = [
+            f"{INTAKE}/{own}/facts",
+            f"{INTAKE}/{own}/messages",
+            f"{INTAKE}/openings?subject={case.application}",
+            f"{COMMISSION}/facts/{case.application}",
+            f"{EXPERTISE}/facts?of={opinion['meta']['correlation']}",
+            f"{EXPERTISE}/{own}/conclusions",
+            *(f"/cases/{case.application}{page}" for page in ("", "/history", "/openings")),
+        ]
+        naming_case = [
+            f"{REGISTER}?limit=200",
+            f"{EXPERTISE}/expertises?limit=200",
+            f"{INTAKE}/security-log?account={experts[0]}&limit=1",
+        ]
+        for paths, secrets in (
+            (naming_experts, [LEAD_NAME, COLLEAGUE_NAME, *experts]),
+            (naming_case, [case.application]),
+        ):
+            for path in paths:
+                texts = [(await open_path(installation, r, path)).raise_for_status().text for r in (party, colleague)]
+                assert [any(secret in text for secret in secrets) for text in texts] == [False, True], path
+        closed = (report, expertise_path(case), f"{EXPERTISE}/{own}/conclusions/1/paper")
+        assert [(await open_path(installation, party, path)).status_code for path in closed] == [404, 403, 403]
 
     async def read_everything_as_applicant(self, installation: Installation, case: StepwiseDriver, report: str) -> None:
         applicant, own = await case.get_applicant_client(), f"applications/{case.application}"

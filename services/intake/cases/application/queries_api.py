@@ -52,7 +52,7 @@ from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.refusal import NotFound, ProcedureStepNotOpenYet
 from shared.web.access import allow_roles
 from shared.web.command_execution import get_service_node
-from shared.web.command_request import log_data_access
+from shared.web.command_request import identify_caller, log_data_access
 from shared.web.etag import format_etag
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
@@ -113,7 +113,8 @@ async def download_scan(request: Request, application: UUID, digest: str, caller
         raise ScanRemoved
     work = await get_service_node(request).begin_unit_of_work()
     readable = {*collect_case_scan_digests(case), *list_readable_correspondence_files(case, caller, work.now)}
-    if digest not in readable and not await can_read_expert_report(work, case, caller, digest):
+    identity = identify_caller(request, caller)
+    if digest not in readable and not await can_read_expert_report(work, case, identity, digest):
         raise NotFound
     return await build_scan_download_response(request, case.person, digest)
 

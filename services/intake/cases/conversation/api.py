@@ -16,8 +16,9 @@ from services.intake.cases.conversation.schemas import (
     ConversationResponse,
 )
 from shared.case.events import CaseEvent
+from shared.case.people.expert_secrecy import can_know_experts
 from shared.case.people.officials import load_names_of_officials
-from shared.case.people.parties import CallerIdentity, require_caller_not_party_to_case
+from shared.case.people.parties import require_caller_not_party_to_case
 from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
     CaseAccessScope,
@@ -32,6 +33,7 @@ from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.command_request import (
     begin_unit_of_work_for_reading,
+    identify_caller,
     log_data_access,
 )
 from shared.web.language import RequestLanguage
@@ -58,7 +60,7 @@ async def list_case_messages(
         return ConversationPresenter(case, None, language).build_response()
     scope = CaseAccessScope.from_case(case)
     reads_all = can_read_case_part(caller, CasePart.CONVERSATION, scope)
-    knows_experts = can_read_case_part(caller, CasePart.EXAMINATION, scope)
+    knows_experts = await can_know_experts(work, identify_caller(request, caller), case, CasePart.EXAMINATION)
     if not can_read_messages_with_expert(caller, scope):
         require_may_read_case_part(caller, CasePart.CONVERSATION, scope)
     entries = [event for event in case.events.values() if isinstance(event.body, CONVERSATION_EVENT_TYPES)]
@@ -82,7 +84,7 @@ async def list_case_notes(request: Request, application: UUID, caller: CallerAll
         await begin_unit_of_work_for_reading(request, caller),
     )
     require_may_read_case_part(caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case))
-    await require_caller_not_party_to_case(work, CallerIdentity(caller, request.app.state.secret), case)
+    await require_caller_not_party_to_case(work, identify_caller(request, caller), case)
     conversation = await work.find_aggregate(Conversation, Conversation.create_id(application))
     notes = conversation.notes if conversation else []
     if notes:

@@ -62,7 +62,8 @@ async def list_examination_register(
 ) -> ExaminationPage:
     """Return one page of cases. Each applicant whose name is returned is recorded in the access log."""
     work = await begin_unit_of_work_for_reading(request, caller)
-    return await _build_page(request, work, caller, build_examinations_condition(work, caller, asked), asked, language)
+    predicate = await build_examinations_condition(work, caller, asked)
+    return await _build_page(request, work, caller, predicate, asked, language)
 
 
 @router.post(
@@ -74,7 +75,7 @@ async def search_examination_register(
     request: Request, caller: InstituteCaller, language: RequestLanguage, asked: SearchExaminations
 ) -> ExaminationPage:
     work = await begin_unit_of_work_for_reading(request, caller)
-    predicate = build_examinations_condition(work, caller, asked)
+    predicate = await build_examinations_condition(work, caller, asked)
     add_search_condition(predicate, await build_search_condition(request, work, asked.sought))
     return await _build_page(request, work, caller, predicate, asked, language)
 
@@ -112,7 +113,7 @@ async def export_examination_register(
     asked: Annotated[SortedExaminationFilters, Query()],
 ) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
-    predicate = build_examinations_condition(work, caller, asked)
+    predicate = await build_examinations_condition(work, caller, asked)
     return await export_matching_cases(
         request, work, caller, predicate, asked.sort, EXAMINATION_REGISTER_LAYOUT, language, None
     )

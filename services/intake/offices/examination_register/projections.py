@@ -22,7 +22,10 @@ from shared.case.case import Case
 from shared.case.conversation import find_last_message_with_expert
 from shared.case.examination import EXAMINATION_STEP_KIND, ExaminationSummary, summarize_examination
 from shared.case.loading import may_have_step_of_kind
-from shared.case.people.parties import get_applicant_and_representative_accounts
+from shared.case.people.parties import (
+    list_ids_of_parties,
+    load_ids_that_make_official_a_party,
+)
 from shared.case.projections import ProjectionContext, is_case_event
 from shared.case.routine_events import is_routine_event
 from shared.contracts.expertise import ExpertiseConcluded, ExpertiseCorrected
@@ -40,7 +43,7 @@ CREATE_TABLE_SQL = """create table {table}(
   experts uuid[] not null, lead uuid, answered uuid[], recused uuid[] not null, awaited uuid[] not null,
   recommended boolean, -- by the latest version of the conclusion
   question text, -- `asked` or `answered`, if an expert has asked the applicant
-  parties uuid[] not null -- the applicant and the representatives
+  parties text[] not null
 );
 create index on {table}(provider, received_at, subject);
 create index on {table} using gin (experts);
@@ -66,7 +69,7 @@ def build_examination_rows(subject: str, rows: list[EventRow], context: Projecti
         {
             "subject": subject,
             "person": case.person,
-            "parties": sorted(get_applicant_and_representative_accounts(case)),
+            "parties": list_ids_of_parties(case),
             "edition": case.digest,
             **{name: getattr(registered, name) for name in ("provider", "procedure", "unit")},
             **{name: getattr(summary, name) for name in ("state", "due", "experts", "lead")},
@@ -99,6 +102,7 @@ EXAMINATIONS_PROJECTION = Projection(
     is_case_event,
     load_register_projection_context,
     build_examination_rows,
+    fold_version=2,
     person_column="person",
     inputs_version=get_all_calendar_data_versions,
     ignores=is_routine_event,
@@ -109,10 +113,12 @@ def list_providers_with_role(caller: Caller, role: Role) -> list[str]:
     return [grant.provider for grant in caller.grants if grant.role == role and grant.provider]
 
 
-def build_examinations_condition(work: UnitOfWork, caller: Caller, filters: ExaminationFilters) -> RegisterSqlCondition:
+async def build_examinations_condition(
+    work: UnitOfWork, caller: Caller, filters: ExaminationFilters
+) -> RegisterSqlCondition:
     """Return the condition for the matching cases whose file the caller reads as the institute's head or as an expert.
 
-    A case in which the caller applies or represents is left out, because its row names the experts.
+    A case to which the caller is a party is left out, because its row names the experts.
     """
     predicate = RegisterSqlCondition(table="views.examinations")
     as_head, as_expert = (
@@ -120,8 +126,9 @@ def build_examinations_condition(work: UnitOfWork, caller: Caller, filters: Exam
         for role in (Role.INSTITUTE_HEAD, Role.INSTITUTE_EXPERT)
     )
     me = f"{predicate.bind(caller.account)}::uuid"
+    own = predicate.bind(await load_ids_that_make_official_a_party(work, caller.account))
     predicate.scope_sql = (
-        f"{me} <> all(parties) and ({as_head} and are_materials_sent or {as_expert} and {me} = any(experts))"
+        f"not parties && {own}::text[] and ({as_head} and are_materials_sent or {as_expert} and {me} = any(experts))"
     )
     apply_period_and_service_filters(predicate, filters)
     if filters.state:
@@ -140,10 +147,10 @@ class ExaminationTotals(NamedTuple):
 
 async def count_examinations(work: UnitOfWork, caller: Caller, filters: ExaminationFilters) -> ExaminationTotals:
     """Count the matching cases by state, and the head's experts' cases. Filters do not narrow an expert's load."""
-    matching = build_examinations_condition(work, caller, filters)
+    matching = await build_examinations_condition(work, caller, filters)
     overdue = format_case_is_overdue_sql(matching.bind(work.now))
     counts = await work.store.pool.fetch(COUNT_SQL.format(matches=matching.sql, overdue=overdue), *matching.params)
-    led = build_examinations_condition(work, caller, ExaminationFilters())
+    led = await build_examinations_condition(work, caller, ExaminationFilters())
     led.conditions.append(f"provider = any({led.bind(list_providers_with_role(caller, Role.INSTITUTE_HEAD))}::text[])")
     overdue = format_case_is_overdue_sql(led.bind(work.now))
     loads = await work.store.pool.fetch(WORKLOAD_SQL.format(matches=led.sql, overdue=overdue), *led.params)

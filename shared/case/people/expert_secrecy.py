@@ -1,0 +1,44 @@
+"""Keeps a case's experts from its parties, whatever roles the parties hold.
+
+An expert's account id is as secret as the name, because officials can look it up.
+"""
+
+from collections.abc import Iterable
+
+from shared.case.case import Case
+from shared.case.examination import EXAMINATION_STEP_KIND
+from shared.case.loading import load_case, load_registrations, load_regulation_editions
+from shared.case.people.parties import CallerIdentity, is_caller_party_to_case
+from shared.case.people.read_access import CasePart, can_read_case_part, load_access_scope
+from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+
+async def can_know_experts(work: UnitOfWork, identity: CallerIdentity, case: Case, part: CasePart) -> bool:
+    """Return whether the caller may read this part, which shows who the experts are."""
+    if case.get_steps_of_kind(EXAMINATION_STEP_KIND) and await is_caller_party_to_case(work, identity, case):
+        return False
+    scope = await load_access_scope(work.store, case, identity.caller, part)
+    return can_read_case_part(identity.caller, part, scope)
+
+
+async def select_own_cases_with_experts(
+    work: UnitOfWork, identity: CallerIdentity, subjects: Iterable[str | None]
+) -> set[str]:
+    """Return the subjects that are the caller's own cases under a procedure with an examination.
+
+    The caller must not learn who acted in these cases or read them. The server's token is nobody's, so it loads no case
+    and can still inspect a damaged one.
+    """
+    if identity.caller.account == SERVER_TOKEN_ACCOUNT:
+        return set()
+    registrations = await load_registrations(work.store, {subject for subject in subjects if subject})
+    editions = await load_regulation_editions(work.store, {one.edition for one in registrations.values()})
+    with_examination = {
+        digest
+        for digest, published in editions.items()
+        if any(step.kind == EXAMINATION_STEP_KIND for _, step in published.edition.procedure.steps.values())
+    }
+    examined = [subject for subject, one in registrations.items() if one.edition in with_examination]
+    await work.prefetch_events(examined)
+    return {one for one in examined if await is_caller_party_to_case(work, identity, await load_case(work, one))}
