@@ -7,9 +7,11 @@ import ssl
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from types import FrameType
+from typing import Any
 
 import uvicorn
 from starlette.types import ASGIApp, Receive, Scope, Send
+from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
 
 from shared.web.security_headers import SecurityHeadersMiddleware
 
@@ -36,6 +38,15 @@ class _QuietServer(uvicorn.Server):
     def stop(self) -> None:
         self.should_exit = True
         self._stop_requested.set()
+
+
+class _WebSocketProtocol(WebSocketsSansIOProtocol):
+    """Uvicorn takes a handshake that was refused with an HTTP response for an unanswered one, and logs an error."""
+
+    async def send(self, message: Any) -> None:
+        await super().send(message)
+        if self.close_sent:
+            self.handshake_complete = True
 
 
 def bind_socket(host: str, port: int) -> socket.socket:
@@ -88,7 +99,7 @@ async def serve_app(
         lifespan="off",
         timeout_graceful_shutdown=3,
         timeout_keep_alive=15,  # Longer than the clients' keep-alive, so they never write to a closing connection.
-        ws="websockets-sansio",
+        ws=_WebSocketProtocol,
         ws_max_size=16_384,
         ws_ping_interval=None,  # The sockets send heartbeats of their own, and end when their tokens expire.
         backlog=4096,

@@ -81,7 +81,7 @@ class TestWhenTheServiceAccepts:
 
 
 class TestWhenTheServiceRefuses:
-    async def test_rejected_handshake_returns_the_services_status(self) -> None:
+    async def test_rejected_handshake_returns_the_services_status(self, caplog: pytest.LogCaptureFixture) -> None:
         async def reject_handshake(scope: Scope, receive: Receive, send: Send) -> None:
             await send({"type": "websocket.http.response.start", "status": 401, "headers": []})
             await send({"type": "websocket.http.response.body", "body": b"who?"})
@@ -90,6 +90,7 @@ class TestWhenTheServiceRefuses:
             async with connect_through_gateway(reject_handshake):
                 pass
         assert refused.value.response.status_code == 401
+        assert [record.message for record in caplog.records if record.levelname == "ERROR"] == []
 
 
 class TestNoUpstreamAvailable:
