@@ -3,7 +3,7 @@
 from fastapi import APIRouter, Depends, Request
 
 from shared.address import get_public_base_url
-from shared.identity.agencies import AGENCIES_API_PREFIX, TOKEN_EXCHANGE_GRANT_TYPE, TOKEN_PATH
+from shared.identity.agencies import AGENCIES_API_PREFIX, TOKEN_PATH, OAuthGrantType
 from shared.web.access import allow_anyone
 
 OAUTH_METADATA_PATH = "/.well-known/oauth-authorization-server"
@@ -19,7 +19,7 @@ async def get_oauth_metadata(request: Request) -> dict[str, str | list[str]]:
         "issuer": issuer,
         "token_endpoint": issuer + TOKEN_PATH,
         "token_endpoint_auth_methods_supported": ["client_secret_basic", "client_secret_post"],
-        "grant_types_supported": ["client_credentials", TOKEN_EXCHANGE_GRANT_TYPE],
+        "grant_types_supported": [*OAuthGrantType],
         "response_types_supported": ["none"],  # The RFC requires a value even without an authorization endpoint.
         "service_documentation": f"{issuer}{AGENCIES_API_PREFIX}/docs",
     }

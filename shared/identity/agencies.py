@@ -6,7 +6,13 @@ from pydantic import BaseModel, ConfigDict
 
 AGENCIES_API_PREFIX = "/api/agencies/v1"
 TOKEN_PATH = f"{AGENCIES_API_PREFIX}/token"
-TOKEN_EXCHANGE_GRANT_TYPE = "urn:ietf:params:oauth:grant-type:token-exchange"  # noqa: S105 - not a token
+
+
+class OAuthGrantType(StrEnum):
+    """The grant types that the token route accepts."""
+
+    CLIENT_CREDENTIALS = "client_credentials"
+    TOKEN_EXCHANGE = "urn:ietf:params:oauth:grant-type:token-exchange"  # noqa: S105 - not a token
 
 
 class AgencyRight(StrEnum):
