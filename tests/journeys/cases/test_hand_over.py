@@ -1,7 +1,10 @@
 """Applicants without a cabinet or e-mail, from the announcement of Thursday 5 March 2026 to the refusal."""
 
+from unittest.mock import patch
+
 import httpx
 
+from services.portal.api_client import ApiClient, ApiError
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.browser.plain_page import PlainPage
 from tests.documents.pdf_text import extract_pdf_text
@@ -34,6 +37,21 @@ def open_portal(installation, client):
     )
 
 
+async def print_all_with_one_failing_paper(portal, application):
+    send, page = ApiClient.send_request, PlainPage(portal)
+
+    async def send_or_fail(api, method, path, *args, **kwargs):
+        if application in path:
+            raise ApiError(500, {})
+        return await send(api, method, path, *args, **kwargs)
+
+    await page.goto("/hand-overs")
+    with patch.object(ApiClient, "send_request", send_or_fail):
+        await page.follow("a", "Print all")
+        assert [link.get("href") for link in page.select("main li a")] == [f"/cases/{application}"]
+        assert " ".join(extract_pdf_text(await page.download("a", "Print the others")).split()).count(REASONS) == 1
+
+
 async def test_pages_refuse_only_after_the_clerk_has_handed_over(installation):
     told, lost, scripted = [await announce_to_stranger(installation) for _ in range(3)]
     await told.set_clock("2026-03-11 10:00")
@@ -54,6 +72,7 @@ async def test_pages_refuse_only_after_the_clerk_has_handed_over(installation):
         assert clerk.read("#hand-overs").count("If delivered today, due 13 March") == 2
         assert len(clerk.select("#hand-overs a[href*=tel:]")) == 2
         assert " ".join(extract_pdf_text(await clerk.download("a", "Print all")).split()).count(REASONS) == 2
+        await print_all_with_one_failing_paper(of_clerk, lost.driver.application)
         first, second = (
             clerk.find(f"a[href*={case.driver.application}/notices]").get("href").split("/")[-2]
             for case in (told, lost)

@@ -112,8 +112,17 @@ async def _fetch_page(visit: PortalRequestContext, limit: int = NOTICES_PER_PAGE
 async def download_papers_of_page(visit: PortalRequestContext) -> Response:
     """Join the papers of the rows that the page showed. Each service serves only its own documents."""
     shown, page = visit.request.query_params.get("notices", "").split(","), await _fetch_page(visit, MAX_ITEMS_PER_PAGE)
-    urls = [row["paper"] for row in page["items"] if row["id"] in shown]
-    files = [(await visit.api.send_request("GET", url)).content for url in urls[:NOTICES_PER_PAGE]]
+    rows = [row for row in page["items"] if row["id"] in shown][:NOTICES_PER_PAGE]
+    files, errors = [], {}
+    for row in rows:
+        try:
+            files.append((await visit.api.send_request("GET", row["paper"])).content)
+        except ApiError as error:
+            if error.status == 401:
+                raise
+            errors[row["id"]] = visit.describe_error(error)["title"]
+    if errors:  # If a paper were left out silently, the clerk might record it as sent.
+        return visit.render_page("cases/delivery/not_printed.html", rows=rows, errors=errors)
     if not files:
         return visit.redirect(LIST_PATH)
     return Response(await asyncio.to_thread(join_pdfs, files), 200, FILE_RESPONSE_HEADERS, "application/pdf")

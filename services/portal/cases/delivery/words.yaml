@@ -3,6 +3,8 @@ hand-over: {kk: "Тапсыру керек", ru: "Вручить", en: "To hand 
 hand-over-count: {kk: "Тапсыру керек хабарламалар: {0}", ru: "Вручить уведомления: {0}", en: "Notices to hand over: {0}"}
 hand-over-how: {kk: "Бұл хабарламалар ешкімге жеткен жоқ. Өтініш берушінің мерзімі тапсырылған күннен басталады.", ru: "Эти уведомления ни до кого не дошли. Срок заявителя пойдёт со дня вручения.", en: "These notices have reached nobody. The applicant's time runs from the day of delivery."}
 hand-over-none: {kk: "Тапсыратын хабарлама жоқ.", ru: "Вручать сейчас нечего.", en: "There is nothing to hand over."}
+hand-over-not-printed: {kk: "Мына құжаттарды дайындау мүмкін болмады", ru: "Эти документы не удалось подготовить", en: "These papers could not be prepared"}
+hand-over-print-others: {kk: "Қалғанын басып шығару ({0})", ru: "Напечатать остальные ({0})", en: "Print the others ({0})"}
 hand-over-print-all: {kk: "Бәрін басып шығару ({0})", ru: "Напечатать все ({0})", en: "Print all ({0})"}
 hand-over-notice: {kk: "Хабарлама", ru: "Уведомление", en: "Notice"}
 hand-over-way: {kk: "Қалай тапсырылды", ru: "Как вручено", en: "How it was delivered"}
