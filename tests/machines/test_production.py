@@ -133,6 +133,7 @@ async def restart(site: Site, watched: WatchedCase) -> None:
     await site.stop()
     response = await site.get(site.url)
     assert response.status_code == 503
+    assert "Система временно недоступна" in response.text
     assert {"retry-after", "strict-transport-security"} <= set(response.headers)
     await watched.page.get_by_text("may be out of date").wait_for()
     await site.start()
