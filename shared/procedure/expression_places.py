@@ -29,6 +29,16 @@ class ExpressionPlace(NamedTuple):
         return Formula.of(str(self.loc[-1]), parse_expression(self.text), rows=self.rows)
 
 
+def iter_expression_texts(procedure: Procedure) -> Iterator[tuple[YamlKeyPath, str]]:
+    for i, rule in enumerate(procedure.rules):
+        if rule.value is not None:
+            yield ("rules", i, "value"), rule.value
+        for j, case in enumerate(rule.cases):
+            texts = {"when": case.when, "value": case.value}
+            yield from ((("rules", i, "cases", j, key), text) for key, text in texts.items() if text is not None)
+    yield from ((place.loc, place.text) for place in iter_expression_places(procedure))
+
+
 def iter_expression_places(procedure: Procedure) -> Iterator[ExpressionPlace]:
     for loc, field, rows, step in procedure.form.fields_with_key_paths:
         if field.when is not None:

@@ -6,7 +6,7 @@ from graphlib import CycleError, TopologicalSorter
 
 from shared.procedure.checks import DECISION_STEP_KINDS, RegulationFault
 from shared.procedure.compiling import get_figure_name
-from shared.procedure.expression_places import iter_expression_places
+from shared.procedure.expression_places import iter_expression_places, iter_expression_texts
 from shared.procedure.field_checks import check_form_fields, is_entered_by
 from shared.procedure.figures import load_reference_amounts
 from shared.procedure.format import Procedure
@@ -46,19 +46,9 @@ def _collect_fault(faults: list[RegulationFault], loc: YamlKeyPath) -> Iterator[
         pass
 
 
-def _iter_expressions_of_rules(procedure: Procedure) -> Iterator[tuple[YamlKeyPath, str]]:
-    for i, rule in enumerate(procedure.rules):
-        if rule.value is not None:
-            yield ("rules", i, "value"), rule.value
-        for j, case in enumerate(rule.cases):
-            texts = {"when": case.when, "value": case.value}
-            yield from ((("rules", i, "cases", j, key), text) for key, text in texts.items() if text is not None)
-
-
 def _check_syntax(procedure: Procedure) -> list[RegulationFault]:
     faults: list[RegulationFault] = []
-    places = ((place.loc, place.text) for place in iter_expression_places(procedure))
-    for loc, text in (*_iter_expressions_of_rules(procedure), *places):
+    for loc, text in iter_expression_texts(procedure):
         with _collect_fault(faults, loc):
             parse_expression(text)
     return faults

@@ -19,6 +19,7 @@ from reglament.output import print_json, print_lines
 from services.intake.regulations.lint import coverage
 from services.intake.regulations.lint.calls import find_application_periods_closing_late
 from services.intake.regulations.lint.finding import ProcedureLintInput
+from services.intake.regulations.lint.formulas import find_formulas_without_result
 from services.intake.regulations.lint.hearing import find_time_limits_too_short_for_hearing
 from services.intake.regulations.lint.notes import find_yaml_lines_marked_as_copied
 from services.intake.regulations.lint.ranking import find_ranking_due_too_early
@@ -28,9 +29,11 @@ from shared.procedure.checks import RegulationFault
 from shared.procedure.editions import (
     InvalidRegulation,
     RegulationFileFault,
+    add_line_number_to_fault,
     check_codes_and_number_prefixes_unique,
     find_all_legal_act_folders,
     find_legal_act_folders,
+    list_procedure_files,
     load_editions_from_act_folder,
     run_loaders_and_collect_errors,
 )
@@ -60,6 +63,7 @@ def lint_legal_acts(folder: Path | None, show_coverage: bool, as_json: bool) -> 
     no_room = _describe_warnings(procedure_texts, find_time_limits_too_short_for_hearing)
     unreviewed_notes = [note for act in acts for note in find_yaml_lines_marked_as_copied(act)]
     unprintable = [str(fault) for act in acts for fault in find_unprintable_characters_in_act(act)]
+    formulas = _describe_formula_warnings(acts, procedure_texts)
     if as_json:
         found = {
             "procedures": [r.to_dict() for r in procedure_reports],
@@ -67,17 +71,29 @@ def lint_legal_acts(folder: Path | None, show_coverage: bool, as_json: bool) -> 
         }
         problems = {"undeclared": undeclared, "astray": bad_citations, "beside": conflicts, "late": late}
         taken_over = [validation_error_to_json(note) for note in unreviewed_notes]
-        print_json({**found, **problems, "taken_over": taken_over, "unprintable": unprintable, "hearing": no_room})
+        warnings = {"unprintable": unprintable, "hearing": no_room, "formulas": formulas}
+        print_json({**found, **problems, "taken_over": taken_over, **warnings})
     else:
         print_lines(line for r in reports for line in formatting.format_lint_report(r))
         print_lines(
             f"{code}: {event} is at {paragraph}, which the act doesn't have" for code, event, paragraph in bad_citations
         )
-        print_lines([*late, *no_room, *unprintable, *formatting.format_unreviewed_data_warning(unreviewed_notes)])
+        print_lines(
+            [*late, *no_room, *unprintable, *formulas, *formatting.format_unreviewed_data_warning(unreviewed_notes)]
+        )
         typer.echo(
             "".join(f"conflict with the installed acts: {conflict}\n" for conflict in conflicts), err=True, nl=False
         )
     return EXIT_CODE_UNACKNOWLEDGED_LINT_FINDINGS if undeclared or bad_citations or unreviewed_notes else 0
+
+
+def _describe_formula_warnings(acts: list[Path], texts: list[ProcedureLintInput]) -> list[str]:
+    files = (path for act in acts for path in list_procedure_files(act))
+    return [
+        str(add_line_number_to_fault(path, fault))
+        for path, text in zip(files, texts, strict=True)
+        for fault in find_formulas_without_result(text)
+    ]
 
 
 def _describe_warnings(

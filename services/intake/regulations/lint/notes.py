@@ -10,6 +10,7 @@ from pydantic import BaseModel
 from services.intake.regulations.lint import coverage
 from services.intake.regulations.lint.calls import find_application_periods_closing_late
 from services.intake.regulations.lint.finding import LintFinding, ProcedureLintInput
+from services.intake.regulations.lint.formulas import find_formulas_without_result
 from services.intake.regulations.lint.ranking import find_ranking_due_too_early
 from services.intake.regulations.lint.report import lint_procedure
 from services.intake.regulations.lint.signs import find_unprintable_characters_in_act
@@ -58,6 +59,7 @@ def collect_lint_warnings(folder: Path, texts: Sequence[ProcedureLintInput]) -> 
                 *_iter_invalid_citation_errors(text),
                 *find_application_periods_closing_late(text),
                 *find_ranking_due_too_early(text),
+                *find_formulas_without_result(text),
             )
         )
 
