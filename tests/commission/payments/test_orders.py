@@ -1,6 +1,6 @@
 """A treasury reads payment orders and reports each line as paid or returned."""
 
-import asyncio
+from functools import partial
 from uuid import UUID
 
 import pytest
@@ -12,6 +12,7 @@ from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.district import IINS, District, wait_for_last_batch
 from tests.commission.lists import MEMORIAL_DAYS_PROCEDURE
 from tests.commission.office import AGENCY, EXECUTOR, HEAD, PREFIX, PROCEDURE, CommissionDriver
+from tests.commission.races import run_with_concurrent_commit
 from tests.commission.treasury import IBAN, Treasury, name_pay_list
 
 
@@ -75,16 +76,18 @@ async def test_first_report_on_an_old_order_spares_the_newer_payment(district: D
     assert (await district.office.get_json(EXECUTOR, f"/entitlements/{grant}"))["paid"] == ["2016-04-01"]
 
 
+@pytest.mark.parametrize("is_report_first", [False, True])
 @pytest.mark.parametrize("outcome", ["paid", "returned"])
 async def test_report_that_races_with_an_executors_return_makes_the_sum_due_once(
-    district: District, treasury: Treasury, outcome: str
+    district: District, treasury: Treasury, outcome: str, is_report_first: bool
 ) -> None:
     grant = await district.create_grant(0)
     await district.issue_pay_list()
-    await asyncio.gather(
-        treasury.report(name_pay_list(district), (1, outcome)),
-        district.office.post(EXECUTOR, f"/entitlements/{grant}/sent-back", month="2016-04-01", reason="Жабық"),
-    )
+    path = f"/entitlements/{grant}/sent-back"
+    report = partial(treasury.report, name_pay_list(district), (1, outcome))
+    send_back = partial(district.office.post, EXECUTOR, path, month="2016-04-01", reason="Жабық")
+    first, second = (report, send_back) if is_report_first else (send_back, report)
+    await run_with_concurrent_commit(second(), first)
     assert await list_cabinet_payments(district, grant) == [(False, None), (True, None)]
     # If `paid` came second, it contradicts the return.
     await district.office.post(EXECUTOR, f"/entitlements/{grant}/sent-back/confirmation", payment=1, reference="7")

@@ -1,6 +1,5 @@
 """A commission ranks a call by points, and grants from the top as far as the call's money goes."""
 
-import asyncio
 from collections.abc import AsyncIterator
 from datetime import timedelta
 from uuid import UUID
@@ -19,6 +18,7 @@ from shared.case.money.payment_orders import find_payment_order_of_case
 from shared.contracts.successors import DecisionCancelled, HeldGrant
 from tests.commission.competitions import CALL_CLOSES, JURY, Competition, open_competition, split_total
 from tests.commission.office import ASEL, BOLAT, CHINGIZ, EXECUTOR, FARIDA, HEAD, CommissionDriver
+from tests.commission.races import run_with_concurrent_commit
 from tests.documents.pdf_text import extract_pdf_text
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
@@ -275,7 +275,9 @@ async def test_concurrent_sittings_do_not_exceed_the_money(competition: Competit
     sittings = [await competition.begin_sitting(application) for application in (first, second)]
     for sitting, application in zip(sittings, (first, second), strict=True):
         await competition.enter_points(sitting, {application: (15, 15, 15)})
-    assert all(closed.is_success for closed in await asyncio.gather(*map(competition.close, sittings)))
+    slow, quick = sittings
+    responses = await run_with_concurrent_commit(competition.close(slow), lambda: competition.close(quick))
+    assert all(closed.is_success for closed in responses)
     assert sorted(result for _, _, result in await competition.get_results(first, second) if result) == [
         "1000000.00",
         "money-ran-out",
