@@ -28,6 +28,7 @@ ACTORS_BY_GROUP_STEP = {
     "sign-protocol": (*VOTING_ORDER, "secretary"),
 }
 """The steps that several people perform, with those people in the order in which they act."""
+MAX_TASKS_PER_STEP = 50
 NAME_BY_HANDLE = {person.handle: person.name for person in DEMO_OFFICIALS}
 
 
@@ -127,6 +128,8 @@ class BrowserCasePlayer:
             await self.walker.do_task(*task, button=int(act.outcome == "refused"))
             await self.installation.wait_until_consistent(self.application)
             task_count += 1
+            if task_count > MAX_TASKS_PER_STEP:
+                raise WalkerStuck(f"{act.do} stays in the work of {task[0]}")
             first = people.index(task[0])
             people = people[first:] + people[:first]  # Those who have finished are asked last.
         if not task_count:

@@ -1,6 +1,7 @@
 """Encrypted backups, and the messages for backups and saved logins that cannot be used."""
 
 import json
+import re
 import shutil
 import subprocess
 import tempfile
@@ -41,6 +42,11 @@ def run_reglament(home: Path, *arguments: object) -> Result:
 
 def list_files(folder: Path) -> list[Path]:
     return sorted(path for path in folder.rglob("*") if path.is_file())
+
+
+def list_names(folder: Path) -> set[str]:
+    """Leave out the numbers in the name of a day's documents, because encryption changes its size and digests."""
+    return {re.sub(r"\.[0-9a-f-]+(?=\.)", "", str(file.relative_to(folder))) for file in list_files(folder)}
 
 
 def copy_home(source: Path, target: Path) -> None:
@@ -84,7 +90,8 @@ def cut_after_whole_chunk(content: bytes) -> bytes:
 class TestEncryptedBackup:
     def test_no_file_is_left_unencrypted(self, kept: Path) -> None:
         files = list_files(kept / "backup")
-        assert [file.suffixes[-1] for file in files] == [".age"] * len(list_files(kept / "plain"))
+        assert list_names(kept / "backup") == {f"{name}.age" for name in list_names(kept / "plain")}
+        assert len(files) == len(list_files(kept / "plain"))
         assert all(file.read_bytes().startswith(AGE_HEADER) for file in files)
 
     async def test_restore_brings_back_data_and_secrets(self, kept: Path, tmp_path: Path) -> None:

@@ -81,7 +81,11 @@ async def test_application_is_signed_after_a_wrong_key_and_a_concurrent_change_a
 
         await page.press("[name=consent]", "Enter")
         await page.get_by_role("heading", name="Дүкен").wait_for()
-        await page.get_by_text("Өтініш тіркелді").first.wait_for(state="attached")
+        await page.locator("section.now").get_by_role("heading", name="Құжаттарды тексеру").wait_for()
+        await page.locator("#nothing-needed").wait_for()
+        history = page.locator("details", has_text="Өтініш тіркелді").first
+        await history.locator("summary").first.click()
+        await history.get_by_text("Өтініш тіркелді").first.wait_for()
         assert "KRG/2019/" in await page.locator(".head").inner_text()
         application = page.url.partition("?")[0].rsplit("/", 1)[1]
         pdf = await (await page.request.get(f"/cases/{application}/papers/0")).body()

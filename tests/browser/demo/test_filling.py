@@ -22,6 +22,8 @@ from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import ActionSender
 from reglament.demo.stories import opening
+from services.notification.deadline.rules import load_escalation_rules
+from services.notification.queues.projections import FIRST_PAGE_KEY, fetch_missed_deadlines_to_escalate
 from services.notification.queues.sweep import escalate_overdue_actions
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.browser.demo.waiting import follow_refreshes
@@ -34,6 +36,7 @@ from tests.browser.visitors import Visitors
 from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation, Json
 from tests.support.variations import exhaustive_case
+from tests.support.waiting import eventually
 from tests.support.whole_system import PROCEDURE, run_installation
 
 pytestmark = pytest.mark.own_installation
@@ -186,14 +189,27 @@ async def assert_office_is_unchanged_by_another_year(
     installation: Installation, filling: Json, head: Client, cases: int
 ) -> None:
     await installation.http.post(f"{DEMONSTRATION}/clock/moves", json={"by": "hour"})
+    await wait_for_escalations(installation)
     left_at, work = await read_clock(installation), (await head.get("/api/notification/v1/work"))["counts"]
     await installation.operator.put(f"{DEMONSTRATION}/clock", {"now": "2019-11-25T09:00:00+06:00"})
     assert await escalate_overdue_actions(installation.system.nodes["notification"]) == 0
-    assert (await head.get("/api/notification/v1/work"))["counts"]["overdue"] == work["overdue"]
+    assert (await head.get("/api/notification/v1/work"))["counts"] == work
     await installation.http.post(f"{DEMONSTRATION}/fillings", json={"cases": cases})
     returned_at = await read_clock(installation)
     assert left_at <= returned_at
     assert returned_at.date().isoformat() == OFFICE_DAY
+    assert (await head.get("/api/notification/v1/work"))["counts"] == work
+
+
+async def wait_for_escalations(installation: Installation) -> None:
+    """Each escalation adds to the head's work."""
+    store = installation.system.nodes["notification"].store
+    before = await read_clock(installation) - load_escalation_rules().grace_period
+
+    async def is_everything_escalated() -> bool:
+        return not await fetch_missed_deadlines_to_escalate(store, before, FIRST_PAGE_KEY[:2])
+
+    await eventually(is_everything_escalated)
 
 
 async def assert_example_office_has_every_stage(installation: Installation, filling: Json) -> None:
