@@ -74,8 +74,12 @@ async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterato
             hold_sittings_on_paper(driver)
             await driver.play_all_actions()
             await office.wait_until_consistent(driver.application)
-        await stage.move_demo_clock(parse_local_time("2015-12-10 12:00", ZONE))
         yield office
+
+
+@pytest.fixture(autouse=True)
+async def set_clock(installation: Installation) -> None:
+    await installation.stage.move_demo_clock(parse_local_time("2015-12-10 12:00", ZONE))
 
 
 def parse_number(text: str) -> Decimal:
