@@ -65,6 +65,12 @@ async def demo(tmp_path_factory: pytest.TempPathFactory, unreachable_url: str) -
         yield RunningDemo(system, unreachable_url)
 
 
+@pytest.fixture(scope="module", autouse=True)
+def first_verification(demo: RunningDemo) -> Any:
+    """The report of `verify`, before any test has added events."""
+    return demo.run_json("verify")
+
+
 class TestDocumentDownload:
     async def test_paper_command_writes_a_cases_documents_to_files(self, demo: RunningDemo, tmp_path: Path) -> None:
         written = demo.run("paper", CASE_NUMBER, "-o", str(tmp_path / "new" / "folder"))
@@ -148,8 +154,8 @@ class TestMaintenanceCommands:
 
 
 class TestDiagnosticCommands:
-    async def test_verify_finds_no_differences_in_a_healthy_installation(self, demo: RunningDemo) -> None:
-        report = demo.run_json("verify")
+    def test_verify_finds_no_differences_in_a_healthy_installation(self, first_verification: Any) -> None:
+        report = first_verification
         assert (report["clean"], report["differences"]) == (True, [])
         assert report["journal"] == {"reconciled": True, "unsettled": 0}
         # Intake: the calendar, 14 editions, the registration and the refusal; a name and a notice of the new password

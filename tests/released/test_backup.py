@@ -57,6 +57,8 @@ class RestoredInstallation:
     def __init__(self, http: httpx.AsyncClient, operator: Client, release: Path) -> None:
         self.http, self.people = http, {"operator": operator}
         self.release = release
+        self.verification: dict[str, Any] = {}
+        self.changed_responses: list[str] = []
         self.numbers = json.loads((release / "people.json").read_text())
         logins_file = release / "logins.json"
         self.logins = json.loads(logins_file.read_text()) if logins_file.exists() else {}
@@ -122,16 +124,24 @@ async def restored(
             operator = Client(http, InstallationHome.open(system.home).issue_operator_token())
             # The legal clock is stopped in the backup, so no deadline passes during startup.
             await operator.put("/api/demonstration/v1/clock", {"now": (release / "clock").read_text().strip()})
-            yield RestoredInstallation(http, operator, release)
+            restored = RestoredInstallation(http, operator, release)
+            # Both read the backup's own data, so they come before any test changes it.
+            restored.verification = await Verification(operator, lambda _: None, patience=20).run()
+            restored.changed_responses = await find_changed_responses(restored)
+            yield restored
 
 
 @EVERY_RELEASE
-async def test_restored_backup_passes_verification(restored: RestoredInstallation) -> None:
-    assert (await Verification(restored.people["operator"], lambda _: None, patience=20).run())["differences"] == []
+def test_restored_backup_passes_verification(restored: RestoredInstallation) -> None:
+    assert restored.verification["differences"] == []
 
 
 @EVERY_RELEASE
-async def test_restored_backup_gives_the_released_responses(restored: RestoredInstallation) -> None:
+def test_restored_backup_gives_the_released_responses(restored: RestoredInstallation) -> None:
+    assert_only_corrections_differ(restored.release, "responses", restored.changed_responses)
+
+
+async def find_changed_responses(restored: RestoredInstallation) -> list[str]:
     found = []
     translated = set(optional_list(restored.release / "translated.json"))
     closed_lists = optional_list(restored.release / "closed_lists.json")
@@ -140,7 +150,7 @@ async def test_restored_backup_gives_the_released_responses(restored: RestoredIn
         now = await restored.fetch(person_name, path, language, recorded=was[2])
         is_closed = partial(is_closed_list, closed_lists, path) if closed_lists else None
         found += [f"{path} {one}" for one in find_differences(was, now, translated=translated, is_closed=is_closed)]
-    assert_only_corrections_differ(restored.release, "responses", found)
+    return found
 
 
 def is_closed_list(patterns: list[str], path: str, field: str) -> bool:
@@ -167,7 +177,12 @@ async def test_security_log_shows_the_grants_from_before_the_upgrade(restored: R
 
 
 @EARLY_RELEASES
-async def test_unfinished_case_from_the_backup_can_continue(restored: RestoredInstallation) -> None:
+async def test_unfinished_cases_and_orders_from_the_backup_can_continue(restored: RestoredInstallation) -> None:
+    await assert_unfinished_cases_continue(restored)
+    await assert_treasury_reports_on_old_orders(restored)
+
+
+async def assert_unfinished_cases_continue(restored: RestoredInstallation) -> None:
     refusals = []
     for step in json.loads((restored.release / "next.json").read_text()):
         if "at" in step:
@@ -197,9 +212,8 @@ async def test_first_agency_reads_the_cases_from_before_the_upgrade(restored: Re
     ] == []
 
 
-@EARLY_RELEASES
-async def test_treasury_reports_on_the_orders_from_before_the_upgrade(restored: RestoredInstallation) -> None:
-    """Every line can be confirmed, except the one that was sent back if the unfinished cases have continued."""
+async def assert_treasury_reports_on_old_orders(restored: RestoredInstallation) -> None:
+    """Every line can be confirmed, even the one that was sent back when the unfinished cases continued."""
     operator, outcomes = restored.people["operator"], Counter[str]()
     procedures = ["karaganda-2019/new-business-ideas", "sozak-2015/hardship", "sozak-2015/memorial-days"]
     treasury = await (await add_agency(operator, "pay", procedures=procedures)).log_in()
@@ -214,8 +228,7 @@ async def test_treasury_reports_on_the_orders_from_before_the_upgrade(restored: 
                 outcomes[order.split("/")[5]] += 1
             except Answered as refusal:
                 outcomes[refusal.problem["code"]] += 1
-    returned = min(outcomes.pop("payment-already-returned", 0), 1)
-    of_benefits = {"lists": 2, "pay-lists": 2 - returned}
+    of_benefits = {"lists": 2, "pay-lists": 2}
     assert outcomes == {"contracts": 1} | ({} if restored.release.name == "d7efafa" else of_benefits)
 
 

@@ -62,7 +62,7 @@ def get_process_row(stack: StackProcess, name: str) -> ProcessStatus:
 
 
 @pytest.fixture(scope="module")
-async def stack(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[StackProcess]:
+async def shared_stack(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[StackProcess]:
     """A running stack with a regional act.
 
     Its home folder comes from an embedded installation that has run one case.
@@ -75,6 +75,21 @@ async def stack(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Stack
         with new_stack:
             wait_until(lambda: is_everything_ready(new_stack))
             yield new_stack
+
+
+@pytest.fixture
+async def stack(shared_stack: StackProcess) -> StackProcess:
+    """The shared stack, started again if a test has stopped it."""
+    if shared_stack.process.poll() is not None:
+        shared_stack.start()
+        await shared_stack.wait_until_ready()
+    return shared_stack
+
+
+def count_karaganda_cases(stack: StackProcess) -> int:
+    operator = {"Authorization": f"Bearer {InstallationHome.open(stack.home).issue_operator_token()}"}
+    cases = httpx.get(f"{stack.url}/api/intake/v1/applications", headers=operator, timeout=30).json()["items"]
+    return sum(case["number"].startswith("KRG/2019/") for case in cases)
 
 
 class TestRunningStack:
@@ -116,14 +131,15 @@ class TestRunningStack:
     def test_the_embedded_installations_case_is_there(self, stack: StackProcess) -> None:
         wait_until(lambda: run_cli(stack, "watch", "KRG/2019/000001", "--json")["result"]["outcome"] == "refused")
 
-    def test_new_case_runs_through_the_gateway_and_gets_the_next_number(self, stack: StackProcess) -> None:
+    def test_new_case_gets_the_next_number_and_spans_from_apis_and_workers(self, stack: StackProcess) -> None:
+        wait_until(lambda: count_karaganda_cases(stack))
+        number = f"KRG/2019/{count_karaganda_cases(stack) + 1:06}"
         result = run_cli(stack, "demo", "--json", "--url", stack.url)
         assert result["outcome"] == "contract"
-        assert result["application"]["number"] == "KRG/2019/000002"
+        assert result["application"]["number"] == number
 
-    def test_that_cases_spans_come_from_apis_and_workers(self, stack: StackProcess) -> None:
         def list_spans_of_registration() -> set[tuple[str, str]]:
-            traces = run_cli(stack, "trace", "--spans", "--json", "KRG/2019/000002")["traces"]
+            traces = run_cli(stack, "trace", "--spans", "--json", number)["traces"]
             return {(span["service"], span["name"].split()[0]) for trace in traces[:1] for span in trace["spans"]}
 
         wanted = {("intake", kind) for kind in ("POST", "command", "append", "send", "view")}

@@ -159,7 +159,8 @@ async def test_grant_office_has_every_stage_and_keeps_its_time_in_a_later_year(
 ) -> None:
     async def count_escalated() -> int:
         pool = installation.system.nodes["notification"].store.pool
-        return int(await pool.fetchval("select count(distinct subject) from views.queue where escalated"))
+        escalated = await pool.fetch("select subject from views.queue where escalated")
+        return len({task["subject"] for task in escalated} & {row["id"] for row in rows})
 
     rows = await list_register(grant_office)
     report = await grant_office.get(f"{INTAKE}/register/report", provider="shymkent-entrepreneurship")
