@@ -47,6 +47,7 @@ from shared.case.money.recalculations import find_household_of_month, list_calcu
 from shared.contracts.calculation import CalculatedPayment, Calculation
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.aggregate import Aggregate
+from shared.kernel.commands.cache import rotate_cache_generations
 from shared.kernel.commands.chunks import split_into_chunks
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
@@ -146,6 +147,7 @@ async def _index_chunk(
             queue.add_benefit(case.application, queue.entries)
         else:
             queue.remove_benefit(case.application)
+    rotate_cache_generations()  # No chunk is read again, so earlier ones would only fill the cache.
     return has_any_changed
 
 
