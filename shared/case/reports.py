@@ -5,10 +5,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from pydantic import BaseModel, Field
+from pydantic_core import from_json
 
 from shared.case.case import Case
 from shared.case.corrections import list_digests_of_removed_files
 from shared.contracts.expertise import ReportAttachment, ReportCorrected, ReportFiled
+from shared.contracts.intake import CORRECTED_HOUSEHOLD_FIELD, RegistrationCorrected
 from shared.procedure.format import Procedure, ProcedureStep
 from shared.texts.texts import load_display_names
 
@@ -50,9 +52,24 @@ def collect_reports(case: Case) -> dict[str, ReportHistory]:
 
 
 def does_income_count_other_family(case: Case, report: ReportHistory) -> bool:
-    """Return whether the household has gained or lost members since this report calculated its income."""
+    """Return whether the household has gained, lost or replaced a member since this report calculated its income."""
     income = report.latest.income
-    return income is not None and not case.is_erased and income.members != len(case.household) + 1
+    if income is None or case.is_erased:
+        return False
+    return income.members != len(case.household) + 1 or any(
+        isinstance(event.body, RegistrationCorrected) and _does_add_person(event.body)
+        for event in case.events.values()
+        if event.at > report.latest.happened_at
+    )
+
+
+def _does_add_person(correction: RegistrationCorrected) -> bool:
+    """A member who keeps either the IIN or the name was only mistyped."""
+    if correction.field != CORRECTED_HOUSEHOLD_FIELD:
+        return False
+    known = {member[key] for member in from_json(correction.was.text or "[]") for key in ("number", "name")}
+    members = from_json(correction.now.text or "[]")
+    return any(known.isdisjoint((member["number"], member["name"])) for member in members)
 
 
 def list_report_attachments(case: Case, report: ReportHistory) -> list[tuple[ReportAttachment, str]]:

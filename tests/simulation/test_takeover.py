@@ -10,6 +10,7 @@ import pytest
 from reglament.demo.people import make_valid_iin_or_bin
 from services.commission.decisions.determination.api import refuse_application
 from services.commission.decisions.determination.outdated_reports import warn_of_outdated_reports
+from services.intake.cases.application import answer_corrections
 from services.intake.cases.takeover import domain
 from services.intake.cases.takeover.claims import HeldContract, find_claim
 from services.intake.cases.takeover.steps import list_reachable_steps
@@ -333,6 +334,12 @@ async def test_family_entered_after_the_income_holds_the_vote_and_gives_a_task(
     warned = warn_of_outdated_reports(await world.load(world.cases["A"]), refusal, "en")
     assert (warned.caution, len(warned.summary_values["corrected_later"])) == (None, 1)
     assert "other_family" not in warned.summary_values
+    await player.play(Move("wait", enter={"days": 1}))
+    monkeypatch.setattr(answer_corrections, "can_enter_imported_household", lambda _: True)  # as a form's rows can be
+    for digits, name, is_other_person in (("90010130002", "Text", False), ("90010130003", "Other", True)):
+        family["household"] = [{"number": make_valid_iin_or_bin(digits), "name": name}]
+        assert not await has_task_after(f"{INTAKE}/applications/{case}/corrections", family)
+        assert ("The family changed" in (await office.open_page("chair", sitting_page)).text) == is_other_person
     await office.command("official", *table)
 
 

@@ -75,9 +75,7 @@ class AgendaItemFinding(BaseModel):
     text: PersonalText
     income_per_head: str | None = Field(description="Monthly, in tenge; only an income test has it")
     income_limit: str | None
-    counts_other_family: bool = Field(
-        description="Whether the household's size changed after the income was calculated"
-    )
+    counts_other_family: bool = Field(description="Whether the household changed after the income was calculated")
 
 
 class ProposedBenefitResponse(BaseModel):

@@ -518,7 +518,8 @@ who-opened-how:
   en: Every access by an official or another agency is recorded. Access to one's own data is not. You are not shown who opened a case of your own that has an examination.
 opened-last: {kk: "Соңғы рет: {0}", ru: "В последний раз: {0}", en: "Last: {0}"}
 opened-times: {kk: "Барлығы {0} рет", ru: "Всего {0} раз|Всего {0} раза|Всего {0} раз", en: "Once|{0} times"}
-nobody-opened: {kk: "Көрсетілетін жазба жоқ.", ru: "Нет записей для показа.", en: "There are no entries to show."}
+nobody-opened: {kk: "Ешкім ашқан жоқ.", ru: "Никто не открывал.", en: "Nobody has opened this data."}
+no-openings-to-show: {kk: "Көрсетілетін жазба жоқ.", ru: "Нет записей для показа.", en: "There are no entries to show."}
 regulations: {kk: "Регламенттер", ru: "Регламенты", en: "Regulations"}
 begin-here:
   kk: "Қазір бірде-бір регламент күшінде емес. Өзіңіздікін жариялаңыз немесе дайынының бірін ашып, өз өңіріңізге енгізіңіз."

@@ -12,6 +12,7 @@ from shared.case.people.parties import CallerIdentity, is_caller_party_to_case
 from shared.case.people.read_access import CasePart, can_read_case_part, load_access_scope
 from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 
 
 async def can_know_experts(work: UnitOfWork, identity: CallerIdentity, case: Case, part: CasePart) -> bool:
@@ -41,4 +42,14 @@ async def select_own_cases_with_experts(
     }
     examined = [subject for subject, one in registrations.items() if one.edition in with_examination]
     await work.prefetch_events(examined)
-    return {one for one in examined if await is_caller_party_to_case(work, identity, await load_case(work, one))}
+    return {one for one in examined if await _may_be_party(work, identity, one)}
+
+
+async def _may_be_party(work: UnitOfWork, identity: CallerIdentity, subject: str) -> bool:
+    """A case that cannot be read is withheld, so that it does not fail a page that lists others too."""
+    try:
+        return await is_caller_party_to_case(work, identity, await load_case(work, subject))
+    except TRANSIENT_ERRORS:
+        raise
+    except Exception:
+        return True

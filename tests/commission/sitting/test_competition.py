@@ -43,6 +43,16 @@ async def rank_five(competition: Competition) -> tuple[str, list[UUID]]:
     return sitting, applications
 
 
+async def test_ranking_waits_for_an_outdated_income(competition: Competition, monkeypatch: pytest.MonkeyPatch) -> None:
+    application = await competition.apply("500000.00", 0)
+    sitting = await competition.begin_sitting(application)
+    await competition.enter_points(sitting, {application: (15, 15, 15)})
+    with monkeypatch.context() as outdated:
+        outdated.setattr("services.commission.sitting.competition.handlers.find_outdated_income_step", lambda _: True)
+        assert (await competition.close(sitting)).json()["code"] == "income-misses-members"
+    assert (await competition.close(sitting)).is_success
+
+
 async def test_ranking_stops_at_the_first_sum_that_does_not_fit_and_a_declined_grant_goes_to_the_next(
     competition: Competition,
 ) -> None:

@@ -44,7 +44,7 @@ from shared.case.answers import create_case_calculator
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.figures import load_entered_reference_amounts
-from shared.case.people.imported_household import require_income_of_whole_family
+from shared.case.people.imported_household import IncomeMissesMembers, find_outdated_income_step
 from shared.case.withdrawal import answer_withdrawal_requests
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
@@ -178,7 +178,6 @@ async def close_ranking(
     note = get_display_name_for_code("sitting-record", "note", choose_official_language(language))
     for case in cases:
         case.require_case_not_ended()
-        require_income_of_whole_family(case)
         conclusion = get_latest_expert_conclusion_digest(case)
         sitting.discuss_agenda_item(case.application, sitting.as_personal_data(case.application, note), at, conclusion)
         for kind in ("sit", "decide"):
@@ -227,6 +226,9 @@ def find_obstacles_to_closing_ranking(
             admitted=[entry.case.registered.number for entry in missing if entry.is_admitted],
             coming=[entry.case.registered.number for entry in missing if not entry.is_admitted],
         )
+    unranked = (contest.entries[item.application] for item in sitting.active_agenda_items if not item.vote_count)
+    if any(find_outdated_income_step(entry.case) for entry in unranked):
+        yield IncomeMissesMembers()
     if silent and not sitting.terms.rules.abstention:
         yield AbstentionNotAllowed().attach_to_field("/silent")
     yield from _find_items_lacking_points_or_quorum(contest, sitting, sitting.active_agenda_items, silent)
