@@ -17,7 +17,7 @@ from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.refusals import NobodyMayPreside, SecretaryIsParty
 from services.commission.sitting.model.state import ProtocolExclusions
 from shared.case.case import Case
-from shared.case.people.parties import get_iins_of_parties_without_linked_account, select_officials_who_are_parties
+from shared.case.people.parties import load_iins_of_parties, select_officials_who_are_parties
 from shared.case.people.representation import list_representatives
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language, choose_official_language
@@ -52,7 +52,7 @@ async def find_conflicts_of_interest(
         CaseConflictsOfInterest(
             case,
             await select_officials_who_are_parties(work, case, participants)
-            | _find_members_who_are_parties_by_iin(case, numbers),
+            | await _find_members_who_are_parties_by_iin(work, case, numbers),
             await find_accounts_barred_from_deciding(work, case, composition.members, numbers),
         )
         for case in cases
@@ -60,8 +60,8 @@ async def find_conflicts_of_interest(
     return [conflict for conflict in conflicts if conflict.parties or conflict.checkers]
 
 
-def _find_members_who_are_parties_by_iin(case: Case, numbers: dict[UUID, str]) -> set[UUID]:
-    party_numbers = get_iins_of_parties_without_linked_account(case) | {case.registered.applicant.number.text}
+async def _find_members_who_are_parties_by_iin(work: UnitOfWork, case: Case, numbers: dict[UUID, str]) -> set[UUID]:
+    party_numbers = await load_iins_of_parties(work, case) | {case.registered.applicant.number.text}
     party_numbers |= {person.number.text for person in list_representatives(case) if person}
     return {member for member, number in numbers.items() if number in party_numbers}
 

@@ -53,7 +53,7 @@ def get_applicant_and_representative_accounts(case: Case) -> set[UUID]:
     return {case.registered.applicant.account, *(r.account for r in list_representatives(case) if r and r.account)}
 
 
-def get_iins_of_parties_without_linked_account(case: Case) -> set[str]:
+def _get_iins_of_parties_without_linked_account(case: Case) -> set[str]:
     """Return the IINs of the parties whose accounts the case does not name, such as the members of the household."""
     numbers = {member.number.text for member in case.household}
     if case.procedure.is_calculated:
@@ -66,7 +66,7 @@ def get_iins_of_parties_without_linked_account(case: Case) -> set[str]:
 def list_ids_of_parties(case: Case) -> list[str]:
     """Return what a read model stores to hide a case from its parties. The case's id stands for its list of recipients."""
     accounts = map(str, get_applicant_and_representative_accounts(case))
-    return sorted({case.subject, *accounts, *get_iins_of_parties_without_linked_account(case)})
+    return sorted({case.subject, *accounts, *_get_iins_of_parties_without_linked_account(case)})
 
 
 async def load_ids_that_make_official_a_party(work: UnitOfWork, account: UUID) -> list[str]:
@@ -75,11 +75,11 @@ async def load_ids_that_make_official_a_party(work: UnitOfWork, account: UUID) -
     return [str(account), *numbers.values(), *await find_cases_listing_person_as_recipient(work.store, account)]
 
 
-async def _load_iins_of_parties(work: UnitOfWork, case: Case) -> set[str]:
+async def load_iins_of_parties(work: UnitOfWork, case: Case) -> set[str]:
     """A successor's registration lacks the people whom a recalculation had added to its predecessors."""
-    numbers = get_iins_of_parties_without_linked_account(case)
+    numbers = _get_iins_of_parties_without_linked_account(case)
     for predecessor in case.registered.predecessors if case.procedure.is_calculated else ():
-        numbers |= get_iins_of_parties_without_linked_account(await load_case(work, predecessor.application))
+        numbers |= _get_iins_of_parties_without_linked_account(await load_case(work, predecessor.application))
     return numbers
 
 
@@ -91,7 +91,7 @@ async def is_caller_party_to_case(work: UnitOfWork, identity: CallerIdentity, ca
     account = identity.caller.account
     return (
         account in get_applicant_and_representative_accounts(case)
-        or any(map(identity.has_iin, await _load_iins_of_parties(work, case)))
+        or any(map(identity.has_iin, await load_iins_of_parties(work, case)))
         or bool(await _select_accounts_on_recipient_list(work, case, [account]))
     )
 
@@ -107,7 +107,7 @@ async def select_officials_who_are_parties(work: UnitOfWork, case: Case, officia
     parties = get_applicant_and_representative_accounts(case).intersection(
         officials
     ) | await _select_accounts_on_recipient_list(work, case, officials)
-    if party_numbers := await _load_iins_of_parties(work, case):
+    if party_numbers := await load_iins_of_parties(work, case):
         numbers = await load_iins_of_officials(work, officials)
         parties |= {account for account, number in numbers.items() if number in party_numbers}
     return parties

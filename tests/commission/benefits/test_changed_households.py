@@ -6,6 +6,7 @@ from uuid import uuid4
 
 import pytest
 
+from services.commission.sitting.conflicts import _find_members_who_are_parties_by_iin
 from services.intake.cases.takeover.claims import find_claim
 from shared.case.loading import load_case
 from shared.case.money.recalculations import find_calculation_of_month, find_household_of_month
@@ -73,9 +74,13 @@ async def test_added_person_is_a_party_to_the_case_and_its_successor(district: D
     family = await grant_family(district, 0)
     assert await move(district, family, 6, CHILD) is None
     caller = SimpleNamespace(account=uuid4(), holder=compute_iin_or_bin_digest(SECRET, IINS[CHILD]))
+    added_member = uuid4()
+    members_without_account = {added_member: IINS[CHILD], uuid4(): IINS[1]}
     for application in (family, await create_successor(district, family)):
         work = await district.office.node.begin_unit_of_work()
-        assert await is_caller_party_to_case(work, CallerIdentity(caller, SECRET), await load_case(work, application))
+        case = await load_case(work, application)
+        assert await is_caller_party_to_case(work, CallerIdentity(caller, SECRET), case)
+        assert await _find_members_who_are_parties_by_iin(work, case, members_without_account) == {added_member}
 
 
 async def test_removed_person_gets_a_grant_of_their_own(district: District) -> None:
