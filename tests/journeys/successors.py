@@ -136,5 +136,9 @@ async def read_document(chain: Chain, api: str, kind: str) -> tuple[str, Json]:
     ]
     content = (await applicant.file(link["href"]))[1]
     text = " ".join(" ".join(page.extract_text() for page in PdfReader(BytesIO(content)).pages).split())
+    return text, await look_up_printed_code(chain, api, text)
+
+
+async def look_up_printed_code(chain: Chain, api: str, text: str) -> Json:
     code = re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", text)[0]
-    return text, (await chain.installation.http.post(f"{api}/papers/codes/searches", json={"code": code})).json()
+    return (await chain.installation.http.post(f"{api}/papers/codes/searches", json={"code": code})).json()

@@ -42,6 +42,9 @@ problems:
   revocation-not-announced:
     title: {kk: "Күшін жою туралы хабарланбаған", ru: "Об отмене не объявлено", en: "No cancellation is announced"}
     fix: {kk: "Өтініш беруші қарсылық білдіре алуы үшін алдымен хабарлаңыз.", ru: "Сначала объявите об отмене, чтобы заявитель мог возразить.", en: "Announce it first, so that the applicant can object."}
+  announcement-dropped:
+    title: {kk: "Бұл алдын ала шешім {day} күні кері қайтарып алынды", ru: "Это предварительное решение отозвано {day}", en: "This preliminary decision was withdrawn on {day}"}
+    fix: {kk: "Бұл құжатқа сүйенбеңіз. Істің жай-күйін оны бергендерден сұраңыз.", ru: "Не полагайтесь на этот документ. О состоянии дела спросите у тех, кто его выдал.", en: "Don't rely on this document. Ask the office that issued it about the case."}
   revocation-not-heard-yet:
     title: {kk: "Өтініш беруші әлі тыңдалған жоқ", ru: "Заявитель ещё не заслушан", en: "The applicant has not been heard yet"}
     detail: {kk: "Шешім қабылдауға болатын уақыт: {revoke_from}.", ru: "Решение возможно с {revoke_from}.", en: "The decision is possible from {revoke_from}."}

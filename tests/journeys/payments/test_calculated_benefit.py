@@ -8,7 +8,15 @@ from openpyxl import load_workbook
 
 from tests.journeys.erasure import open_path
 from tests.journeys.installation import Installation, Json
-from tests.journeys.successors import COMMISSION, INTAKE, Chain, get_state, read_document, send_as_applicant
+from tests.journeys.successors import (
+    COMMISSION,
+    INTAKE,
+    Chain,
+    get_state,
+    look_up_printed_code,
+    read_document,
+    send_as_applicant,
+)
 from tests.journeys.targeted_assistance import FAMILY, NEWBORN, enter_poverty_line, grant_assistance
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.law_today import local_time
@@ -123,7 +131,10 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
 
     await chain.send("head", path, **richest, announce=True)
     await get_state(chain)
+    text, shown = await read_document(chain, INTAKE, "grant-announcement")
+    assert shown["kind"] == "preliminary-decision"
     await chain.send("head", f"{INTAKE}/applications/{chain.application}/revocation/dropping")
+    assert (await look_up_printed_code(chain, INTAKE, text)).get("code") == "announcement-dropped"
     assert list_step_messages(await get_state(chain))[-1]["template"] == "reduction-dropped"
     assert await chain.send_refused("head", path, **richest) == "reduction-not-announced"
 

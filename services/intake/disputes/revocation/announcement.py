@@ -6,6 +6,7 @@ from uuid import UUID
 from fastapi import Request
 
 from services.intake.disputes.revocation.demand_terms import describe_demand
+from services.intake.disputes.revocation.refusals import AnnouncementDropped
 from shared.case.case import Case
 from shared.case.disputes.reduction import find_hearing_on_grant
 from shared.case.disputes.revocation import GRANT_ANNOUNCEMENT_KIND
@@ -14,7 +15,7 @@ from shared.case.money.benefit_texts import describe_benefit
 from shared.case.people.officials import load_official_name
 from shared.contracts.demands import DemandIntended
 from shared.contracts.recalculations import ReductionIntended
-from shared.contracts.revocations import RevocationIntended
+from shared.contracts.revocations import RevocationDropped, RevocationIntended
 from shared.documents.calculations import add_calculation
 from shared.documents.decisions import build_decision_template_values, build_signed_decision_values
 from shared.documents.hearing import PRELIMINARY_DECISION_KIND, build_hearing_values
@@ -48,10 +49,13 @@ def build_announcement_location(case: Case, announcement: CaseEvent) -> str:
 async def find_announcement_by_code(
     request: Request, work: UnitOfWork, _: int | None, application: str, event: str
 ) -> PdfDocument:
-    """Raise DocumentReplacedByNewerVersion after another announcement of the same kind."""
+    """Raise AnnouncementDropped, or DocumentReplacedByNewerVersion after another announcement of the same kind."""
     case = await load_case_and_log_anonymous_access(request, work, application)
     case.require_not_erased()
     announcement = case.events[UUID(event)]
+    for other in case.events.values():
+        if isinstance(other.body, RevocationDropped) and other.body.announcement == announcement.id:
+            raise AnnouncementDropped(day=case.calendar.to_local_date(other.at))
     alike = (other for other in case.events.values() if type(other.body) is type(announcement.body))
     if later := [other.at for other in alike if other.version > announcement.version]:
         raise DocumentReplacedByNewerVersion(day=case.calendar.to_local_date(min(later)))

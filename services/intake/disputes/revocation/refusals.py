@@ -26,6 +26,13 @@ class RevocationNotAnnounced(Refused):
     """The grant cannot be cancelled, or the hearing ended, because no cancellation is announced."""
 
 
+class AnnouncementDropped(Refused):
+    """The announcement's verification code no longer works, because the head ended its hearing on `day`."""
+
+    status = 410
+    param_names = ("day",)
+
+
 class RevocationNotHeardYet(Refused):
     """The grant cannot be cancelled before `revoke_from`, unless the applicant waives the hearing."""
 
