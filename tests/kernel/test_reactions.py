@@ -19,6 +19,7 @@ from shared.kernel.subscriptions.subscription import (
     HandlerResultWriter,
     get_or_create_checkpoint,
 )
+from shared.telemetry.log import JsonLinesFormatter
 from shared.transport.inbox_insert import insert_events_from_other_services
 from tests.kernel.samples import (
     MARCH_2019,
@@ -203,7 +204,9 @@ class TestFailingReaction:
         await run_reactor(store, vault, write_then_fail)
         assert await count_loans(store) == {"good-1": 1, "other-1": 1}
 
-    async def test_dead_letter_reason_omits_the_error_message(self, store: EventStore, vault: KeyVault) -> None:
+    async def test_dead_letter_reason_and_log_line_omit_the_error_message(
+        self, store: EventStore, vault: KeyVault, caplog: pytest.LogCaptureFixture
+    ) -> None:
         async def fail_with_personal_data(work: UnitOfWork, event: EventRow) -> None:
             raise ValueError("Asan Usenov")
 
@@ -213,6 +216,10 @@ class TestFailingReaction:
         assert parked.error is not None
         assert parked.error.startswith("ValueError at test_reactions.py:")
         assert "Asan" not in parked.error
+        [line] = [JsonLinesFormatter().format(r) for r in caplog.records if r.message == "reaction-failed"]
+        assert json.loads(line)["event"] == str(parked.event_id)
+        assert "fail_with_personal_data" in line
+        assert "Asan" not in line
 
     async def test_transient_error_is_retried_and_not_dead_lettered(self, store: EventStore, vault: KeyVault) -> None:
         attempts = 0

@@ -36,6 +36,7 @@ from shared.kernel.subscriptions.subscription import (
     run_subscriptions,
 )
 from shared.kernel.tracing import trace_event_handler
+from shared.telemetry.log import log_failure
 
 Reaction = Callable[[UnitOfWork, EventRow], Awaitable[None]]
 UnitOfWorkFactory = Callable[[], Awaitable[UnitOfWork]]
@@ -197,6 +198,7 @@ class EventHandlerRunner:
             if row.id not in failures:
                 failures[row.id] = None
                 raise _EventBatchMustRestart from error
+            log_failure("reaction-failed", error, service=self.store.service, event=row.id, type=row.type)
             hold = EventHoldBackRequest(
                 row.subject or "", row.global_position, row.id, error=held_events.describe_error(error)
             )
