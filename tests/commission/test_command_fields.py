@@ -5,8 +5,14 @@ from decimal import Decimal
 import pytest
 from pydantic import TypeAdapter, ValidationError
 
-from services.commission.benefits.entitlement.commands import BenefitQuantity
+from services.commission.benefits.entitlement.commands import (
+    BenefitQuantity,
+    CancelLastRepayment,
+    CancelPaymentReturn,
+    CancelWriteOff,
+)
 from services.intake.disputes.complaint.commands import SatisfyComplaint
+from shared.web.commands import Command
 from shared.web.printed_text import PrintedText
 
 
@@ -29,3 +35,13 @@ def test_reasons_of_invisible_characters_are_refused_as_empty() -> None:
 def test_answer_to_a_complaint_needs_reasons_that_can_be_printed(reasons: str) -> None:
     with pytest.raises(ValidationError):
         SatisfyComplaint(reasons=reasons)
+
+
+@pytest.mark.parametrize(
+    ("command", "field"),
+    [(CancelPaymentReturn, "payment"), (CancelLastRepayment, "repayment"), (CancelWriteOff, "write_off")],
+)
+def test_entry_number_may_be_a_string_but_not_a_boolean(command: type[Command], field: str) -> None:
+    assert getattr(command.model_validate({field: "1", "reason": "Қате."}), field) == 1
+    with pytest.raises(ValidationError, match="int_type"):
+        command.model_validate({field: True, "reason": "Қате."})

@@ -5,12 +5,23 @@ from typing import Annotated
 from uuid import UUID
 
 from pydantic import BeforeValidator, Field
+from pydantic_core import PydanticKnownError
 
 from shared.contracts.schema_names import published_as
 from shared.texts.amounts import reject_currency_sign
 from shared.web.commands import PARSE_TENGE, Command, NonEmptyInputLine, NonEmptyInputText, PlausibleDate
 from shared.web.printed_text import VisibleText
 
+
+def _reject_boolean(value: object) -> object:
+    """Pydantic reads `true` as 1. Its strict mode would also refuse "1", which clients may send."""
+    if isinstance(value, bool):
+        raise PydanticKnownError("int_type")
+    return value
+
+
+REJECT_BOOLEAN = BeforeValidator(_reject_boolean)
+EntryNumber = Annotated[int, Field(ge=1, lt=2**31), REJECT_BOOLEAN]
 BenefitQuantity = Annotated[
     Decimal,
     Field(gt=0, max_digits=12, decimal_places=2, examples=["60"]),
@@ -37,7 +48,9 @@ PaymentSentOn = Annotated[
         " was sent more than once"
     ),
 ]
-PaymentNumber = Annotated[int, Field(ge=0, lt=2**31, description="The `number` in the entitlement's `payments`")]
+PaymentNumber = Annotated[
+    int, Field(ge=0, lt=2**31, description="The `number` in the entitlement's `payments`"), REJECT_BOOLEAN
+]
 BankReference = Annotated[NonEmptyInputLine, Field(description="The number of the bank's document")]
 DayMoneyCame = Annotated[PlausibleDate | None, Field(description="The day on which the money came. Defaults to today")]
 
@@ -125,8 +138,8 @@ class CancelLastRepayment(Command):
     """Cancels a repayment as a data-entry error."""
 
     reason: NonEmptyInputText
-    repayment: int | None = Field(
-        None, ge=1, lt=2**31, description="The `number` in the entitlement's `repayments`. Defaults to the latest"
+    repayment: EntryNumber | None = Field(
+        None, description="The `number` in the entitlement's `repayments`. Defaults to the latest"
     )
 
 
@@ -140,7 +153,7 @@ class WriteOffDebt(Command):
 class CancelWriteOff(Command):
     """Claims a debt again that was written off by mistake. The recipient reads the reason."""
 
-    write_off: int = Field(ge=1, lt=2**31, description="The `number` in the entitlement's `write_offs`")
+    write_off: EntryNumber = Field(description="The `number` in the entitlement's `write_offs`")
     reason: VisibleText
 
 

@@ -4,11 +4,13 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.commission.benefits.entitlement.commands import IsVoluntary, RepaidSum
+from services.commission.benefits.entitlement.commands import REJECT_BOOLEAN, IsVoluntary, RepaidSum
 from shared.web.commands import Command, NonEmptyInputLine, PlausibleDate
 from shared.web.printed_text import VisibleText
 
-OrderNumber = Annotated[int, Field(ge=1, le=10_000, description="The number of the contract's payment order")]
+OrderNumber = Annotated[
+    int, Field(ge=1, le=10_000, description="The number of the contract's payment order"), REJECT_BOOLEAN
+]
 
 
 class BankDocument(Command):
@@ -46,7 +48,7 @@ class WriteOffContractDebt(Command):
 class ReverseContractEntry(Command):
     """Reverses a payment, a return, a repayment or a write-off that an official recorded by mistake."""
 
-    entry: int = Field(ge=1, le=10_000, description="The entry's number")
+    entry: Annotated[int, Field(ge=1, le=10_000, description="The entry's number"), REJECT_BOOLEAN]
     reason: VisibleText
 
 
