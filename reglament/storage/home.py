@@ -131,7 +131,7 @@ class InstallationHome:
         serving_info = json.loads(path.read_text())
         if time() - path.stat().st_mtime > OPERATOR_TOKEN_LIFETIME.total_seconds() / 2:
             self.save_running_server_info(serving_info["url"])
-            return self.read_running_server_info()
+            serving_info = json.loads(path.read_text())
         return serving_info["url"], serving_info["token"]
 
     def _read_or_create_file(self, name: str, make: Callable[[], str]) -> str:

@@ -1,13 +1,14 @@
 """Tests of the secrets folder, from which each process gets only the secrets it needs."""
 
 from pathlib import Path
+from time import time
 
 import pytest
 import yaml
 
 from reglament.stack.compose import COMPOSE_FILE
 from reglament.stack.secret_files import copy_selected_secrets, export_process_secrets, write_secrets
-from reglament.storage.home import InstallationHome
+from reglament.storage.home import OPERATOR_TOKEN_LIFETIME, InstallationHome
 from shared.identity.tokens import load_private_key, load_public_key
 
 
@@ -73,3 +74,13 @@ class TestExistingSecrets:
         copy_selected_secrets(folder, ["secret", "kafka-commission"], tmp_path / "given")
         assert {p.name for p in (tmp_path / "given").iterdir()} == {"secret", "kafka-commission"}
         assert (tmp_path / "given" / "secret").read_text() == (folder / "secret").read_text()
+
+
+def test_operator_token_is_renewed_once_although_the_disks_clock_lags(
+    home: InstallationHome, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    tokens = iter(("old", "new"))
+    monkeypatch.setattr(InstallationHome, "issue_operator_token", lambda _: next(tokens))
+    home.save_running_server_info("http://a.test")
+    monkeypatch.setattr("reglament.storage.home.time", lambda: time() + OPERATOR_TOKEN_LIFETIME.total_seconds())
+    assert home.read_running_server_info() == ("http://a.test", "new")
