@@ -1,6 +1,5 @@
 # The register of applications.
 register-title: {kk: "Өтініштер журналы", ru: "Журнал заявлений", en: "Register of applications"}
-register-find-how: {kk: "Тегі, ЖСН не нөмір", ru: "Фамилия, ИИН или номер", en: "Name, IIN or number"}
 register-number: {kk: "Өтініш нөмірі", ru: "Номер заявления", en: "Application number"}
 register-none: {kk: "Мұндай өтініш табылмады", ru: "Таких заявлений нет", en: "No matching applications"}
 register-refine: {kk: "Кезең, сүзгілер және реті", ru: "Период, фильтры и порядок", en: "Period, filters and order"}
