@@ -286,7 +286,8 @@ async def _publish_sample_calculation(installation: Installation) -> str:
 
 async def _import_sample_spending(case: ExampleCaseDriver, user_text: str) -> str:
     row = {"row": 2, "sheet": user_text, "kind": "spending", "procedure": LIST_PROCEDURE, "spent_on": "2016-02-01"}
-    body = {"file": {"name": user_text, "digest": "0" * 64}, "rows": [row | {"sum": "1", "reference": uuid4().hex}]}
+    reference = f"N{uuid4().hex[:8]}"  # too short to hold the twelve digits of an IIN
+    body = {"file": {"name": user_text, "digest": "0" * 64}, "rows": [row | {"sum": "1", "reference": reference}]}
     head = await case.stage.get_client("head")
     return str((await head.command("/api/intake/v1/providers/sozak-social/imports", body))["id"])
 
