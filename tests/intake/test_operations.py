@@ -1,18 +1,25 @@
 """Tests of the operator routes that every service has, run against intake."""
 
+from base64 import urlsafe_b64decode
 from datetime import timedelta
 from uuid import uuid4
 
+import pytest
 from httpx import Response
 
+from services.expertise.draft import ExpertDrafts
+from shared.contracts.expertise import ExpertsNamed
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
+from shared.kernel.checks.event_copies import StreamVersion, read_range_of_event_digests
 from shared.kernel.store.event_store import START_POSITION
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest, save_held_back_events
 from shared.pagination import encode_cursor
 from shared.transport.dead_letters import DeadLetterCipher, KafkaRecordLocation, RejectedKafkaRecord, save_dead_letters
-from shared.transport.wire import KafkaRecord
+from shared.transport.inbox_insert import insert_events_from_other_services
+from shared.transport.wire import EVENT_METADATA_HEADER, KafkaRecord
 from tests.intake.intake_client import OTHER_IIN, PREFIX, SECRET, IntakeClient, applicant_body
+from tests.kernel.samples import append_rows, build_foreign_event, build_row
 from tests.support.waiting import eventually
 
 RECORD_POSITION = KafkaRecordLocation("cluster", "ApplicationDecided", 0, 7)
@@ -121,6 +128,47 @@ class TestOperatorRouteAccess:
             ["expertise", "commission", "notification"],
         )
         assert set(event["data"]["applicant"]["name"]) == {"person", "sealed"}
+
+
+class TestExpertSecrecy:
+    async def test_checks_do_not_name_the_expert_of_a_draft(
+        self, counter: IntakeClient, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        case, expert, store = uuid4(), uuid4(), counter.node.store
+        await append_rows(store, build_row(ExpertDrafts.create_id(case, "examine", expert), 1))
+        up_to_draft = await store.pool.fetchval("select count(*) from events where stream < 'expert-drafts;'")
+        monkeypatch.setattr("shared.web.operations.checks.EVENTS_PER_PAGE", up_to_draft)
+        operator, forged = counter.operator, encode_cursor(f"expert-drafts:{case}", 0)
+        pages = [page for check in ("streams", "papers") async for page in operator.pages(f"{PREFIX}/checks/{check}")]
+        assert [one["subject"] for one in pages[0]["differences"]] == [f"expert-drafts:{case}:examine:*@1"]
+        section = await operator.get(f"{PREFIX}/checks/facts", of="intake", after=forged, limit=1)
+        for cursor in filter(None, [section["until"], *(page["next"] for page in pages)]):
+            assert str(expert).encode() not in urlsafe_b64decode(f"{cursor}==")
+        refused = await counter.get("/checks/papers", Role.OPERATOR, cursor=encode_cursor("files expert-drafts:"))
+        assert refused.json()["code"] == "bad-cursor"
+
+    async def test_digests_cannot_be_computed_from_a_guessed_event(self, counter: IntakeClient) -> None:
+        plain = await read_range_of_event_digests(counter.node.store, "intake", StreamVersion(), None, 1)
+        shown = (await counter.get("/checks/facts", Role.OPERATOR, of="intake", limit=1, listed=True)).text
+        assert [text in shown for text in (plain.events[0].id, plain.events[0].digest, plain.digest)] == [
+            True,
+            False,
+            False,
+        ]
+
+    async def test_experts_are_withheld_until_the_registration_arrives(self, counter: IntakeClient) -> None:
+        case, expert = str(uuid4()), uuid4()
+        named = ExpertsNamed(happened_at=await counter.node.clock.now(), experts=(expert,), lead=expert, why="named")
+        row = build_foreign_event(case, 1, named.name(), "expertise", named.model_dump_json())
+        record = KafkaRecord(named.name(), case.encode(), b"{}", ((EVENT_METADATA_HEADER, b"{}"),))
+        async with counter.node.store.pool.acquire() as connection, connection.transaction():
+            await insert_events_from_other_services(connection, [row])
+            await save_dead_letters(
+                connection, DeadLetterCipher(SECRET), [RejectedKafkaRecord(RECORD_POSITION, record, "damaged")]
+            )
+        [event] = (await counter.get(f"/facts/{case}", Role.AUDITOR)).json()
+        parked = (await counter.get(f"/records/parked/{encode_cursor(*RECORD_POSITION)}", Role.OPERATOR)).json()
+        assert (str(expert) in str(event), parked["headers"]) == (False, [])
 
 
 class TestEventsByTrace:

@@ -66,7 +66,8 @@ async def read_range_of_event_digests(
     The events are the originals if `source` is this service, and copies otherwise. If `until` is given, `limit` is
     ignored. With `reader`, the range has only the events that this service gets.
     """
-    begin, end = after if after.stream else StreamVersion(f"{source}:"), until or StreamVersion(f"{source};")
+    begin = after if after.stream.startswith(f"{source}:") else StreamVersion(f"{source}:")
+    end = until or StreamVersion(f"{source};")
     origin = None if source == store.service else source
     rows = await store.pool.fetch(SELECT_EVENT_DIGESTS_PAGE_SQL, *begin, *end, None if until else limit, origin)
     wanted = (row for row in rows if row["counts"] and is_read_by(reader, source, row["type"]))

@@ -12,7 +12,6 @@ from pydantic_core import to_json
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.store.read_scope import DataAccess, get_read_scope, open_read_scope
-from shared.pagination import Page, decode_cursor, encode_cursor
 
 INSERT_ACCESS_LOG_ENTRIES_SQL = (
     "insert into openings(account, subject, route, roles) select account, unnest(subjects), route, roles"
@@ -25,9 +24,15 @@ INSERT_AGENCY_ACCESS_LOG_ENTRIES_SQL = (
     " or not exists(select from openings o where o.subject = entry.subject and o.account = $1 and o.at = $5)"
 )
 LIST_ACCESS_LOG_ENTRIES_SQL = (
-    "select position, at, account, subject, route, agency::text from openings"
+    "select position, at, account, subject, route, roles, agency::text from openings"
     " where position > $1 and ($2::text[] is null or subject = any($2)) order by position limit $3"
 )
+LIST_SUBJECTS_READ_TOGETHER_SQL = """select position, array(
+    select subject from openings other where other.position between entry.position - $2 and entry.position + $2
+      and other.at = entry.at and other.account = entry.account
+  ) as subjects from openings entry where position = any($1::bigint[])"""
+MAX_DISTANCE_WITHIN_ONE_READ = 1000
+"""No index finds entries by time, but those of one read are neighbours. This is five times the longest page."""
 LIST_PERSONAL_DATA_READS_SQL = (
     "select position, at, account, subject, route, roles, agency::text from openings"
     " where subject = any($2::text[]) and account <> $1 and (people is null or $1 = any(people))"
@@ -59,6 +64,12 @@ class PersonalDataAccessEntry(BaseModel):
     subject: str = Field(description="Id of the application or account whose data was read")
     route: str = Field(examples=["/api/intake/v1/applications/{application}"])
     agency: RecordedAgency | None = Field(None, description="Set if the reader was another agency")
+
+
+class StoredAccess(NamedTuple):
+    position: int
+    reader_roles: set[Role]
+    entry: PersonalDataAccessEntry
 
 
 class Disclosure(NamedTuple):
@@ -136,22 +147,35 @@ async def record_agency_access(
 
 
 async def list_access_log_entries(
-    pool: DbPool, subjects: Iterable[UUID] | None, cursor: str | None, limit: int
-) -> Page[PersonalDataAccessEntry]:
-    """Return a page of the access log, oldest first.
+    pool: DbPool, subjects: Iterable[UUID] | None, after: int, limit: int
+) -> list[StoredAccess]:
+    """Return the access log's entries after a position, oldest first.
 
     If `subjects` is given, return only the entries about those applications or accounts.
     """
-    after = decode_cursor(cursor, tuple[AccessLogPosition])[0] if cursor else 0
     subject_ids = None if subjects is None else [*map(str, subjects)]
-    rows = await pool.fetch(LIST_ACCESS_LOG_ENTRIES_SQL, after, subject_ids, limit + 1)
-    items = [
-        PersonalDataAccessEntry(
-            at=r["at"], account=r["account"], subject=r["subject"], route=r["route"], agency=_parse_agency(r["agency"])
+    return [
+        StoredAccess(
+            r["position"],
+            {_parse_role(text).role for text in r["roles"] or ()},
+            PersonalDataAccessEntry(
+                at=r["at"],
+                account=r["account"],
+                subject=r["subject"],
+                route=r["route"],
+                agency=_parse_agency(r["agency"]),
+            ),
         )
-        for r in rows[:limit]
+        for r in await pool.fetch(LIST_ACCESS_LOG_ENTRIES_SQL, after, subject_ids, limit)
     ]
-    return Page(items=items, next=encode_cursor(rows[limit - 1]["position"]) if len(rows) > limit else None)
+
+
+async def list_subjects_read_together(pool: DbPool, positions: Sequence[int]) -> dict[int, list[str]]:
+    """Return, for each of these entries, all the subjects that its reader read in the same request."""
+    rows = (
+        await pool.fetch(LIST_SUBJECTS_READ_TOGETHER_SQL, positions, MAX_DISTANCE_WITHIN_ONE_READ) if positions else []
+    )
+    return {row["position"]: row["subjects"] for row in rows}
 
 
 async def list_personal_data_reads(

@@ -3,15 +3,21 @@
 Each response is a page of limited size, however large the event store is.
 """
 
+from base64 import urlsafe_b64encode
 from collections.abc import Awaitable, Callable, Iterable
+from dataclasses import replace
 from functools import partial
 from typing import Annotated
 
+from cryptography.fernet import Fernet, InvalidToken
 from fastapi import APIRouter, Path, Query, Request, Response
 from pydantic import BaseModel, Field
 
+from shared.case.people.expert_secrecy import hide_expert_in_stream_name
 from shared.contracts.schema_names import published_as
 from shared.eds import revocation_list_archive
+from shared.identity.digests import compute_keyed_digest
+from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 from shared.kernel.checks.delays import (
     EventProcessingDelay,
     OldestOpenTransaction,
@@ -27,7 +33,7 @@ from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_in
 from shared.kernel.projections.full_pass import group_by_subject_kind
 from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER
 from shared.pagination import Cursor, decode_cursor, encode_cursor
-from shared.refusal import NotFound
+from shared.refusal import InvalidPaginationCursor, NotFound
 from shared.web.command_execution import get_service_node
 from shared.web.operations.access import OperatorOrAuditorCaller
 
@@ -105,11 +111,15 @@ def add_consistency_check_routes(router: APIRouter) -> None:
 
 
 async def _check_stream_integrity(
-    request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None
+    request: Request, caller: OperatorOrAuditorCaller, cursor: Cursor = None
 ) -> ConsistencyCheckResultsPage:
-    after = HashChainLink(*decode_cursor(cursor, tuple[str, int, str, int, int])) if cursor else HashChainLink()
+    after = HashChainLink()
+    if cursor:
+        after = HashChainLink(*decode_cursor(_decrypt_cursor(request, cursor), tuple[str, int, str, int, int]))
     problems, last = await check_stream_integrity(get_service_node(request).store, after, EVENTS_PER_PAGE)
-    return _build_check_results_page(problems, encode_cursor(*last) if last else None)
+    if caller.account != SERVER_TOKEN_ACCOUNT:
+        problems = [replace(problem, subject=hide_expert_in_stream_name(problem.subject)) for problem in problems]
+    return _build_check_results_page(problems, _encrypt_cursor(request, *last) if last else None)
 
 
 async def _check_for_events_handled_twice(request: Request, _: OperatorOrAuditorCaller) -> ConsistencyCheckResultsPage:
@@ -151,19 +161,20 @@ async def _check_read_models(
 async def _check_signed_documents(
     request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None
 ) -> ConsistencyCheckResultsPage:
-    node, after = get_service_node(request), decode_cursor(cursor, tuple[str])[0] if cursor else ""
+    node = get_service_node(request)
+    after = decode_cursor(_decrypt_cursor(request, cursor), tuple[str])[0] if cursor else ""
     problems: list[ConsistencyProblem] = []
     if not after.startswith(revocation_list_archive.SIGNED_TEXT_STREAM_PREFIX):
         problems, last = await find_documents_with_missing_file(
             node.store, node.vault, after.removeprefix(FILES_CURSOR_PREFIX), EVENTS_PER_PAGE
         )
         if last:
-            return _build_check_results_page(problems, encode_cursor(FILES_CURSOR_PREFIX + last))
+            return _build_check_results_page(problems, _encrypt_cursor(request, FILES_CURSOR_PREFIX + last))
         after = ""
     unconfirmed, last = await revocation_list_archive.find_signatures_with_lost_revocation_list(
         node.store.pool, node.vault, after
     )
-    return _build_check_results_page([*problems, *unconfirmed], encode_cursor(last) if last else None)
+    return _build_check_results_page([*problems, *unconfirmed], _encrypt_cursor(request, last) if last else None)
 
 
 async def _get_archived_revocation_list(
@@ -203,8 +214,10 @@ async def _get_event_digest(
         reader,
     )
     end = encode_cursor(*event_range.until) if event_range.until else None
-    events = event_range.events if listed else None
-    return Section(count=len(event_range.events), digest=event_range.digest, until=end, facts=events)
+    # A plain hash would confirm a guess of what an event withholds, such as a case's experts.
+    keyed = partial(compute_keyed_digest, request.app.state.secret, "events")
+    events = [event._replace(digest=keyed(event.digest)) for event in event_range.events] if listed else None
+    return Section(count=len(event_range.events), digest=keyed(event_range.digest), until=end, facts=events)
 
 
 async def _list_event_processing_delays(request: Request, _: OperatorOrAuditorCaller) -> EventProcessingDelaysResponse:
@@ -225,6 +238,23 @@ def _build_check_results_page(
     problems: Iterable[ConsistencyProblem], next_cursor: str | None
 ) -> ConsistencyCheckResultsPage:
     return ConsistencyCheckResultsPage(differences=list(problems), next=next_cursor)
+
+
+def _encrypt_cursor(request: Request, *sort_key: object) -> str:
+    """For the checks that page through all streams, because a draft's stream is named after its case and its expert."""
+    return _build_cursor_cipher(request).encrypt(encode_cursor(*sort_key).encode()).decode()
+
+
+def _decrypt_cursor(request: Request, cursor: str) -> str:
+    try:
+        return _build_cursor_cipher(request).decrypt(cursor.encode()).decode()
+    except InvalidToken as error:
+        raise InvalidPaginationCursor from error
+
+
+def _build_cursor_cipher(request: Request) -> Fernet:
+    key = bytes.fromhex(compute_keyed_digest(request.app.state.secret, "check-cursors"))
+    return Fernet(urlsafe_b64encode(key))
 
 
 def _decode_stream_version(cursor: str | None) -> StreamVersion | None:

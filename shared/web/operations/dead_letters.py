@@ -8,7 +8,7 @@ from uuid import UUID
 from fastapi import APIRouter, Request
 from pydantic import BaseModel, Field
 
-from shared.case.people.expert_secrecy import select_own_cases_with_experts
+from shared.case.people.expert_secrecy import EVENT_TYPES_THAT_MAY_NAME_EXPERT, select_own_cases_with_experts
 from shared.case.people.read_access import CasePart, can_read_every_case
 from shared.contracts.schema_names import published_as
 from shared.kernel.store.lookups import find_application_numbers, find_event_types
@@ -178,7 +178,11 @@ async def _get_dead_letter_record(request: Request, record: str, caller: Operato
     if raw is None:
         raise NotFound
     work, subjects = await get_service_node(request).begin_unit_of_work(), _parse_subject_ids_from_kafka_key(raw.key)
-    is_own = bool(await select_own_cases_with_experts(work, identify_caller(request, caller), map(str, subjects)))
+    subject = str(subjects[0]) if subjects else ""
+    naming_experts = [subject] if raw.topic.partition(".")[0] in EVENT_TYPES_THAT_MAY_NAME_EXPERT else []
+    is_own = bool(
+        await select_own_cases_with_experts(work, identify_caller(request, caller), [subject], naming_experts)
+    )
     headers = [
         (name, _encode_base64(value) or "")
         for name, value in raw.headers

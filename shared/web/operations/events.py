@@ -11,10 +11,9 @@ from pydantic import BaseModel, Field, Json
 from pydantic_core import from_json, to_json
 
 from shared.case.erasure import build_redacted_events_of_erased_persons
-from shared.case.people.expert_secrecy import select_own_cases_with_experts
+from shared.case.people.expert_secrecy import EVENT_TYPES_THAT_MAY_NAME_EXPERT, select_own_cases_with_experts
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
 from shared.case.people.read_access import CasePart, can_read_every_case
-from shared.contracts.conversation import FileUploaded
 from shared.contracts.intake import (
     ActPapersPublished,
     CalendarAmended,
@@ -166,13 +165,15 @@ async def _build_event_responses(
         if official.name != UNKNOWN_NAME_PLACEHOLDER
     }
     blanked = await build_redacted_events_of_erased_persons(work, rows)
-    own = await select_own_cases_with_experts(work, identify_caller(request, caller), (row.subject for row in rows))
+    naming_experts = (row.subject for row in rows if row.subject and row.type in EVENT_TYPES_THAT_MAY_NAME_EXPERT)
+    own = await select_own_cases_with_experts(
+        work, identify_caller(request, caller), (row.subject for row in rows), naming_experts
+    )
     responses = []
     for row in rows:
         is_own, data = row.subject in own, blanked.get(row.id, row.data)
         response = _build_event_response(row, data, names_by_account, language, whole and not is_own)
-        # An upload names no case, but shares its trace with the expert's opinion.
-        responses.append(_remove_author(response) if is_own or row.type == FileUploaded.name() else response)
+        responses.append(_remove_author(response) if is_own else response)
     return responses
 
 

@@ -80,8 +80,9 @@ async def _list_readable_entries(
     readable: list[SecurityEntry] = []
     while True:
         entries = await list_security_entries(work.store.pool, wanted, before, count)
-        own = await select_own_cases_with_experts(work, identity, (e.details.get("application") for e in entries))
-        readable += [entry for entry in entries if entry.details.get("application") not in own]
+        cases = [entry.details.get("application") or entry.details.get("id") for entry in entries]
+        own = await select_own_cases_with_experts(work, identity, cases)
+        readable += [entry for entry, case in zip(entries, cases, strict=True) if case not in own]
         if len(entries) < count or len(readable) >= count:
             return readable[:count]
         before = entries[-1].at, entries[-1].id

@@ -8,8 +8,8 @@ import re
 from datetime import datetime, timedelta
 from functools import partial
 from io import BytesIO
-from unittest.mock import AsyncMock
-from uuid import UUID
+from unittest.mock import AsyncMock, Mock
+from uuid import UUID, uuid4
 from zipfile import ZipFile
 
 import pytest
@@ -27,6 +27,7 @@ from shared.documents.published import build_subject_id_for_legal_act
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
+from shared.kernel.store.access_log import record_personal_data_access
 from shared.pagination import encode_cursor
 from shared.transport.dead_letters import (
     DeadLetterCipher,
@@ -499,7 +500,7 @@ async def hire_party_and_colleague(installation: Installation, case: StepwiseDri
     return party.client, (await hire_official(installation, roles, offices)).client
 
 
-async def test_commands_and_dead_letters_show_a_party_no_expert(installation: Installation) -> None:
+async def test_commands_logs_and_dead_letters_show_a_party_no_expert(installation: Installation) -> None:
     case = await play_until_experts_assigned(installation)
     await case.send_command(COLLEAGUE, expertise_path(case, "conflicts"), {"reason": "A cousin."})
     party, colleague = await hire_party_and_colleague(installation, case)
@@ -510,6 +511,22 @@ async def test_commands_and_dead_letters_show_a_party_no_expert(installation: In
     request = {"by": case.stage.accounts["executor"], "reason": "A guess."}
     assert (await installation.send(party, wrong_guess, request)).json()["code"] == "own-case"
 
+    recused, lead, other_case = case.stage.accounts[COLLEAGUE], case.stage.accounts[LEAD], uuid4()
+    pool = installation.system.nodes["expertise"].store.pool
+    start = encode_cursor(await pool.fetchval("select coalesce(max(position), 0) from openings"))
+    as_expert = [AccountRoleGrant(role=Role.INSTITUTE_EXPERT, provider=case.stage.provider_code)]
+    for _ in range(2):
+        await get_expertise(case)
+        await record_personal_data_access(pool, UUID(lead), [other_case, case.application], REGISTER, as_expert)
+    for subject in (recused, str(other_case)):
+        pages = [
+            await r.get(f"{EXPERTISE}/openings", subject=subject, cursor=start, limit=1) for r in (party, colleague)
+        ]
+        assert [(len(page["items"]), bool(page["next"])) for page in pages] == [(0, False), (1, True)]
+    await open_path(installation, await case.stage.get_client(LEAD), f"{EXPERTISE}/facts/{case.application}")
+    refusals = [await reader.get(f"{EXPERTISE}/security-log", account=lead) for reader in (party, colleague)]
+    assert [case.application in json.dumps(page) for page in refusals] == [False, True]
+
     store, location = installation.system.nodes["intake"].store, KafkaRecordLocation("cluster", "ExpertsNamed", 0, 7)
     record = KafkaRecord(location.topic, case.application.encode(), b"{}", ((EVENT_METADATA_HEADER, b"{}"),))
     async with store.pool.acquire() as connection:
@@ -518,6 +535,16 @@ async def test_commands_and_dead_letters_show_a_party_no_expert(installation: In
     shown = [await reader.get(f"{INTAKE}/records/parked/{encode_cursor(*location)}") for reader in (party, colleague)]
     await discard_dead_letter(store, location)
     assert [(bool(one["value"]), bool(one["headers"])) for one in shown] == [(False, False), (True, True)]
+
+
+async def test_unreadable_case_is_withheld_and_logged(
+    installation: Installation, examined: StepwiseDriver, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("shared.case.people.expert_secrecy.load_case", AsyncMock(side_effect=ValueError))
+    monkeypatch.setattr("shared.case.people.expert_secrecy.log_failure", log_failure := Mock())
+    auditor = installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))
+    assert examined.stage.accounts[LEAD] not in json.dumps(await auditor.get(f"{INTAKE}/facts/{examined.application}"))
+    assert log_failure.call_args.kwargs["subject"] == examined.application
 
 
 class TestExpertsWork:
