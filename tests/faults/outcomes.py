@@ -12,21 +12,22 @@ DECIDED_EVENTS = ADMITTED_EVENTS | {
     "ProtocolDrawn": 1,
     "ProtocolApproved": 1,
 }
+INVITED_EVENTS = DECIDED_EVENTS | {"ContractDrawn": 1, "NoticeShown": 1}
+"""The invitation to sign is shown in the cabinet. The commission's decision is handed over on paper."""
 EXPECTED_EVENTS: dict[str, dict[str, int]] = {
     # Four of five members are present. Three sign, the fourth's reason for not signing is recorded, and the chair
     # approves. There are two notices: admitted and granted. The third party's signature is ContractSigned.
-    "granted": DECIDED_EVENTS
-    | {"ProtocolSigned": 4, "ApplicantNotified": 2, "ContractDrawn": 1, "ContractPartySigned": 2, "ContractSigned": 1},
+    "granted": INVITED_EVENTS
+    | {"ProtocolSigned": 4, "ApplicantNotified": 2, "ContractPartySigned": 2, "ContractSigned": 1},
     "refused-by-commission": DECIDED_EVENTS | {"ProtocolSigned": 4, "ApplicantNotified": 2},
-    "refused": {"ApplicationRegistered": 1, "ApplicationRefused": 1, "ApplicantNotified": 1},
+    "refused": {"ApplicationRegistered": 1, "ApplicationRefused": 1, "ApplicantNotified": 1, "NoticeShown": 1},
     # Only the admission is notified, because the applicant made the withdrawal.
     "withdrawn": ADMITTED_EVENTS | {"WithdrawalRequested": 1, "ApplicationWithdrawn": 1, "ApplicantNotified": 1},
     # All five are present; the provider signs, then the applicant declines.
-    "declined": DECIDED_EVENTS
+    "declined": INVITED_EVENTS
     | {
         "ProtocolSigned": 4,
         "ApplicantNotified": 2,
-        "ContractDrawn": 1,
         "ContractPartySigned": 1,
         "ContractDeclined": 1,
     },
@@ -62,9 +63,6 @@ async def check_event_counts(
 ) -> list[str]:
     rows = [row for store in stores.values() for row in await store.pool.fetch(COUNT_OWN_EVENTS_SQL, application)]
     actual = dict(sum((Counter({r["type"]: r["count"]}) for r in rows), Counter[str]()))
-    # `NoticeShown` is left out if the applicant signs before the reaction runs, but never doubled.
-    if actual.get("NoticeShown") == 1:
-        del actual["NoticeShown"]
     return [] if actual == EXPECTED_EVENTS[name] else [f"{name} {application} has the facts {actual}"]
 
 

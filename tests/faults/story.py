@@ -14,6 +14,7 @@ from reglament.demo.driver import ActionMethod, ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.examples.format import ScriptedCaseAction
 from tests.faults.journal import ClockChangeUnanswered
+from tests.support.waiting import eventually
 
 SITTING_LEAD_TIME = timedelta(minutes=10)
 """Legal time keeps running during outages, and a sitting must still be in the future when it is finally convened."""
@@ -53,9 +54,23 @@ class RealTimeDriver(ExampleCaseDriver):
     stage: SharedStage
 
     async def play_all_actions(self) -> dict[str, Any]:
+        """Wait where the applicant could overtake the notification service, so that a case always has the same events."""
         for act in self.example_case.acts:
+            if act.do == "check":
+                await eventually(self._is_cabinet_known)
+            if act.do == "decline" or (act.do, act.party) == ("sign-contract", "applicant"):
+                await eventually(self._is_invitation_shown)
             await self.perform_at_current_time(act)
         return self.state
+
+    async def _is_cabinet_known(self) -> bool:
+        clerk = await self.stage.get_client("clerk")
+        return bool((await clerk.get(f"/api/notification/v1/applications/{self.application}/channels"))["cabinet"])
+
+    async def _is_invitation_shown(self) -> bool:
+        clerk = await self.stage.get_client("clerk")
+        notices = await clerk.get(f"/api/notification/v1/applications/{self.application}/deliveries")
+        return any((notice["kind"], notice["way"]) == ("invitation-to-sign", "cabinet") for notice in notices)
 
     async def perform_at_current_time(self, act: ScriptedCaseAction) -> None:
         now = self._format_local_time(await self.stage.now())
