@@ -8,15 +8,17 @@ from decimal import Decimal
 from itertools import chain
 from random import Random
 from typing import Any, NamedTuple
+from unittest.mock import patch
 
 import httpx
 
+from services.commission.decisions.determination import handlers as determination
 from services.intake.main import publish_editions
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.simulation.acts import PROVIDER, build_amended_edition
 from tests.simulation.bank import Bank
 from tests.simulation.facts import Reporter
-from tests.simulation.forms import EXTENSIONS, LARGEST_GRANT, PEOPLE, SMALLEST_SUM, Variations, fill_plainly
+from tests.simulation.forms import EXTENSIONS, LARGEST_GRANT, PEOPLE, SMALLEST_SUM, SUMS, Variations, fill_plainly
 from tests.simulation.hand_overs import check_blocked_cases
 from tests.simulation.journal import JournalWatcher
 from tests.simulation.mail import MailServer
@@ -185,17 +187,29 @@ class Player:
             must_fit
             and move.do not in COMMANDS_THAT_CHOOSE_A_BENEFIT
             and await self.find_accepted_input(move, offer) is None
-            and not await self._is_lower_sum_possible_after_hearing(move, offer, body)
+            and not await self._is_lower_sum_possible_after_hearing(move, offer)
         ):
             raise Violation(f"offered-but-impossible {move.do}", f"{code}: {problem.get('errors') or problem['title']}")
         return False
 
-    async def _is_lower_sum_possible_after_hearing(self, move: Move, offer: Json, body: Json) -> bool:
-        """The budget may allow only a sum below the calculation, which must be announced first."""
+    async def _is_lower_sum_possible_after_hearing(self, move: Move, offer: Json) -> bool:
+        """The budget may allow only a sum below the calculation, which must be announced first.
+
+        Then nothing else may refuse a sum, the announcement must be possible, and the grant must pass without that guard.
+        """
         if "departure_sum" not in offer["form"]["properties"]:
             return False
-        response = await self._send(move, offer, body | {"departure_sum": SMALLEST_SUM}, is_dry_run=True)
-        return response.is_error and response.json()["code"] == "lower-sum-not-announced"
+        body = self.world.resolve(fill_plainly(offer["form"], {}))
+        bodies = [body | {"departure_sum": tenge} for tenge in (SMALLEST_SUM, *SUMS)]
+        codes = {(await self._send(move, offer, one, is_dry_run=True)).json().get("code") for one in bodies}
+        if codes != {"lower-sum-not-announced", "budget-spent"}:
+            return False
+        announcing = Move("intend-refusal", at=move.at, by=move.by)
+        announcement = await self.find_offer(announcing)
+        if announcement is None or await self.find_accepted_input(announcing, announcement) is None:
+            return False
+        with patch.object(determination, "require_lower_sum_heard", return_value=()):
+            return (await self._send(move, offer, bodies[0], is_dry_run=True)).is_success
 
     async def _send(self, move: Move, offer: Json, body: Json, is_dry_run: bool = False) -> httpx.Response:
         """Send the command. Raises Violation if it is accepted although its offered schema refuses the body."""

@@ -8,13 +8,15 @@ import pytest
 from services.commission.benefits.entitlement import earlier_grants
 from services.commission.benefits.entitlement.chain import BenefitChain
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.decisions.determination import handlers as determination
+from services.commission.decisions.determination.refusals import DepartureCannotBeConfirmed
 from tests.simulation.history import HISTORIES, History, load_history, play_seed, replay
 from tests.simulation.model.law import add_months
 from tests.simulation.moves import Move, format_history
 from tests.simulation.office import Office
 from tests.simulation.player import Player
 from tests.simulation.shrinking import Shrinker
-from tests.simulation.violations import require
+from tests.simulation.violations import Violation, require
 from tests.support.variations import variations
 
 ENDING_WITH_A_REFUSED_MOVE = {
@@ -143,3 +145,19 @@ async def test_shrinking_keeps_only_the_needed_moves(office: Office, monkeypatch
     history = await replay(office, moves := [register, LAGGING_NOTE, grant, notify], "moves")
     assert history.moves == moves
     assert (await Shrinker(office, history).shrink()).moves == [register, grant]
+
+
+async def test_lower_sum_needs_an_announcement_that_leads_to_a_grant(
+    office: Office, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The budget allows only a sum below the calculation. Then the product is made to refuse that one too."""
+    *moves, _, _, grant = load_history("lower-sum-is-stated-after-a-hearing")
+    moves.append(Move("set-budget", at="budgets", enter={"amount": "1000"}))
+    history = await replay(office, [*moves, grant], "moves")
+    assert_invariants_held(history)
+    assert history.moves == moves
+
+    offer = await history.player.find_offer(grant)
+    monkeypatch.setattr(determination, "queue_departure", AsyncMock(side_effect=DepartureCannotBeConfirmed))
+    with pytest.raises(Violation, match="offered-but-impossible grant-departing"):
+        await history.player.play(grant, offer)
