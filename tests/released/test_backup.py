@@ -14,6 +14,9 @@ import httpx
 import pytest
 import pytest_asyncio
 
+from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.provision import get_database_name
+from deploy.postgres.session import open_session
 from reglament.client.client import Answered, Client
 from reglament.client.verify import Verification
 from reglament.demo import signing
@@ -21,6 +24,7 @@ from reglament.demo.login import log_in_with_certificate
 from reglament.storage.home import InstallationHome
 from shared.contracts.payment_orders import ORDERS_PATH
 from tests.access.scenes import IBAN
+from tests.architecture.sources import ROOT
 from tests.faults.process import SystemProcess
 from tests.intake.agencies.feed.reading import KARAGANDA, read_to_the_end
 from tests.released.answers import UNCOMPARED_MEDIA_TYPES, find_differences, reduce_commands
@@ -54,9 +58,10 @@ ORDER_SOURCE = re.compile(
 class RestoredInstallation:
     """The restored, running installation, with a logged-in client for each person."""
 
-    def __init__(self, http: httpx.AsyncClient, operator: Client, release: Path) -> None:
+    def __init__(self, http: httpx.AsyncClient, operator: Client, release: Path, home: Path) -> None:
         self.http, self.people = http, {"operator": operator}
         self.release = release
+        self.home = home
         self.verification: dict[str, Any] = {}
         self.changed_responses: list[str] = []
         self.numbers = json.loads((release / "people.json").read_text())
@@ -118,13 +123,14 @@ async def restored(
     request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[RestoredInstallation]:
     release = request.param
-    with SystemProcess(await restore_release(release, tmp_path_factory.mktemp("released"))) as system:
+    home = await restore_release(release, tmp_path_factory.mktemp("released"))
+    with SystemProcess(home) as system:
         await system.wait_until_ready()
         async with httpx.AsyncClient(base_url=system.url, timeout=30) as http:
             operator = Client(http, InstallationHome.open(system.home).issue_operator_token())
             # The legal clock is stopped in the backup, so no deadline passes during startup.
             await operator.put("/api/demonstration/v1/clock", {"now": (release / "clock").read_text().strip()})
-            restored = RestoredInstallation(http, operator, release)
+            restored = RestoredInstallation(http, operator, release, home)
             # Both read the backup's own data, so they come before any test changes it.
             restored.verification = await Verification(operator, lambda _: None, patience=20).run()
             restored.changed_responses = await find_changed_responses(restored)
@@ -166,8 +172,19 @@ async def test_cases_from_before_the_upgrade_are_in_the_register(restored: Resto
     assert {row["id"] for row in register["items"]} == set(listed)
 
 
+async def copy_expired_security_entries(home: Path, service: str) -> None:
+    """The migration leaves out events that are three real years old. Repeat its statement for only those."""
+    [migration] = (ROOT / "services" / service / "migrations").glob("*_security_log*.sql")
+    copying = migration.read_text().partition(";")[0]
+    copying = copying.replace("e.at > now()", "e.at <= now()").replace("e.at + interval", "now() + interval")
+    async with open_session(EmbeddedPostgres(home).build_database_dsn(get_database_name(service))) as session:
+        await session.execute(f"{copying} on conflict do nothing")
+
+
 @EARLY_RELEASES
 async def test_security_log_shows_the_grants_from_before_the_upgrade(restored: RestoredInstallation) -> None:
+    for service in ("intake", "commission"):
+        await copy_expired_security_entries(restored.home, service)
     auditor, member = restored.people["operator"], await restored.client_for("chair")
     account = (await member.get("/api/intake/v1/accounts/me"))["account"]
     roles = await auditor.get("/api/intake/v1/security-log", account=account, kind="role-granted")
@@ -219,27 +236,31 @@ async def assert_treasury_reports_on_old_orders(restored: RestoredInstallation) 
     treasury = await (await add_agency(operator, "pay", procedures=procedures)).log_in()
     today = "2026-01-12"  # The backup's own clock was set back, to before some of its orders.
     await operator.put("/api/demonstration/v1/clock", {"now": f"{today}T06:00:00Z"})
-    for order in list_recorded_orders(restored.release):
+    line_counts = count_lines_of_recorded_orders(restored.release)
+    for order in line_counts:
         for line in (await treasury.get(order))["items"]:
             try:
                 await treasury.command(
                     f"{order}/outcomes", {"lines": [{"line": line["line"], "outcome": "paid", "on": today}]}
                 )
-                outcomes[order.split("/")[5]] += 1
+                outcomes[order] += 1
             except Answered as refusal:
                 outcomes[refusal.problem["code"]] += 1
-    of_benefits = {"lists": 2, "pay-lists": 2}
-    assert outcomes == {"contracts": 1} | ({} if restored.release.name == "d7efafa" else of_benefits)
+    assert outcomes == line_counts
+    of_benefits = [] if restored.release.name == "d7efafa" else ["lists", "pay-lists"]
+    assert sorted(order.split("/")[5] for order in line_counts) == ["contracts", *of_benefits]
 
 
-def list_recorded_orders(release: Path) -> set[str]:
-    """Return the paths of the orders whose contract in force or table for the bank is among the recorded responses."""
-    orders = set()
+def count_lines_of_recorded_orders(release: Path) -> dict[str, int]:
+    """By an order's path: one line for a contract in force, and one for each IIN in the release's table for the bank."""
+    counts = {}
     for line in gzip.decompress((release / "answers.jsonl.gz").read_bytes()).splitlines():
         _, path, _, status, _, content = json.loads(line)
-        if status == 200 and (match := ORDER_SOURCE.fullmatch(path)):
-            if match["provider"]:
-                orders.add(f"{ORDERS_PATH}/pay-lists/{match['provider']}/{match['number']}")
-            elif match["list"] or content["state"] == "in-force":
-                orders.add(f"{ORDERS_PATH}/{match['list'] or match['contract']}")
-    return orders
+        if status != 200 or not (match := ORDER_SOURCE.fullmatch(path)):
+            continue
+        if not match["contract"]:
+            order = match["list"] or f"pay-lists/{match['provider']}/{match['number']}"
+            counts[f"{ORDERS_PATH}/{order}"] = sum(bool(re.fullmatch(r"\d{12}", cell)) for cell in content)
+        elif content["state"] == "in-force":
+            counts[f"{ORDERS_PATH}/{match['contract']}"] = 1
+    return counts
