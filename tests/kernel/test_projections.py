@@ -88,7 +88,9 @@ class TestLiveProjection:
 
 
 class TestFailingFold:
-    async def test_failing_subject_keeps_old_rows_while_others_update(self, store: EventStore, vault: KeyVault) -> None:
+    async def test_failing_subject_keeps_old_rows_while_others_update(
+        self, store: EventStore, vault: KeyVault, caplog: pytest.LogCaptureFixture
+    ) -> None:
         await record_loan_opened(store, vault, "abai")
         await project_until_caught_up(store, vault)
         await record_loan_renewed(store, vault, "abai")
@@ -97,6 +99,7 @@ class TestFailingFold:
         assert await read_renewals(store) == {"abai": 0, "auezov": 0}
         [parked] = await held_events.list_dead_letter_events(store)
         assert (parked.subscription, parked.subject) == ("loans", "abai")
+        assert [r.fields["event"] for r in caplog.records if r.message == "projection-failed"] == [parked.event_id]
 
     async def test_retry_folds_dead_lettered_subject(self, store: EventStore, vault: KeyVault) -> None:
         await record_loan_opened(store, vault, "abai")

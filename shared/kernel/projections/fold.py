@@ -21,6 +21,7 @@ from shared.kernel.store.event_store import START_POSITION, EventRow, NewEventRo
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing
+from shared.telemetry.log import log_failure
 
 ESCAPED_NUL = "\\u0000"
 WORKER_GC_THRESHOLD = 500_000
@@ -56,6 +57,7 @@ def compute_read_model_rows_from_events(
     except TRANSIENT_ERRORS:
         raise
     except Exception as error:
+        log_failure("projection-failed", error, event=rows[-1].id)
         return [], EventHoldBackRequest(subject, START_POSITION, rows[-1].id, error=held_events.describe_error(error))
 
 
