@@ -65,6 +65,8 @@ BUDGET_TENGE = "900000000.00"
 POLL_SECONDS = 0.1
 PAY_LIST_INTERVAL_SECONDS = 1.0
 FINISH_TIMEOUT_SECONDS = 2 * TEST_TIMEOUT_SECONDS
+CLIENT_PATIENCE_SECONDS = 2 * 60 + TEST_TIMEOUT_SECONDS
+"""A long run keeps the database down for a minute, and then the brokers. A client must outlast both and the recovery."""
 NOTHING_TO_PAY_CODES = ("nothing-due", "nobody-can-be-paid")
 
 
@@ -264,8 +266,8 @@ async def run_workload(
 ) -> AsyncIterator[Workload]:
     """Prepare the installation, and keep the clients working during the `async with` block."""
     with (
-        patch("reglament.client.client.PATIENCE", TEST_TIMEOUT_SECONDS),
-        patch("reglament.demo.scripted_case.PATIENCE", TEST_TIMEOUT_SECONDS),
+        patch("reglament.client.client.PATIENCE", CLIENT_PATIENCE_SECONDS),
+        patch("reglament.demo.scripted_case.PATIENCE", CLIENT_PATIENCE_SECONDS),
     ):
         async with httpx.AsyncClient(base_url=url, transport=transport, timeout=20) as http:
             operator = Client(http, operator_token)
