@@ -107,6 +107,10 @@ problems:
     title: {kk: "Бұл бірнеше айдың сомасы сияқты", ru: "Похоже, это сумма за несколько месяцев", en: "This looks like the sum of several months"}
     detail: {kk: "Акт бойынша бір төлем — {sum:money} теңге.", ru: "По акту одна выплата — {sum:money} тенге.", en: "Under the act, one payment is {sum:money} tenge."}
     fix: {kk: "Бір төлемнің сомасын жазыңыз.", ru: "Укажите сумму одной выплаты.", en: "State the sum of one payment."}
+  sum-is-of-one-payment:
+    title: {kk: "Сома әр төлемнің сомасы ретінде оқылады", ru: "Сумма читается как сумма каждой выплаты", en: "The sum is read as that of each payment"}
+    detail: {kk: "Акт оны формула бойынша есептейді, сондықтан ол актімен салыстырылмады.", ru: "Акт рассчитывает её по формуле, поэтому с актом она не сверена.", en: "The act calculates it by a formula, so it was not compared with the act."}
+    fix: {kk: "Бұл бүкіл кезеңнің сомасы болса, бір төлемнің сомасын жазыңыз.", ru: "Если это сумма за весь период, укажите сумму одной выплаты.", en: "If it is the sum of the whole period, state the sum of one payment."}
   row-sum-unusual:
     title: {kk: "Сома әдеттен тыс", ru: "Необычная сумма", en: "The sum is unusual"}
     detail: {kk: "Ол {least:money} теңгеден аз немесе {most:money} теңгеден көп.", ru: "Она меньше {least:money} или больше {most:money} тенге.", en: "It is below {least:money} or above {most:money} tenge."}

@@ -191,6 +191,8 @@ class RowChecker:
             grant = grants.build_benefit_grant(row, most, today)
         if self.is_table and definition.amount is None:
             sums.require_sum_of_one_payment(grant, Decimal(most.sum))
+        elif self.is_table and grant.gives and grant.gives.payments > 1:
+            checked.warnings.append(refusals.SumIsOfOnePayment())
         if (months := grants.count_unpaid_past_months(grant, today)) > grants.USUAL_UNPAID_PAST_MONTHS:
             checked.warnings.append(refusals.RowHasArrears(months=months))
         return grant

@@ -206,6 +206,13 @@ class SumMayBeTotal(Refused):
     param_names = ("sum",)
 
 
+class SumIsOfOnePayment(Refused):
+    """A warning: a table's sum may be that of all months, and the act has only a formula to compare it with."""
+
+    status = 422
+    field = "/sum"
+
+
 class RowSumUnusual(Refused):
     """A warning: a contract, a spending or a calculated payment is below `least` or above `most` tenge."""
 
