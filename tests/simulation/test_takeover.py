@@ -209,6 +209,16 @@ async def test_calculated_benefit_takes_its_stated_sum_from_each_months_year(off
     assert await read_statement(office) == {"committed": 175200, "sent": 175200}
 
 
+async def test_table_is_warned_that_a_formulas_sum_is_paid_every_month(office: Office) -> None:
+    await start(office)
+    table = "ИИН;ФИО;Вид помощи;Дата решения;Сумма;Выплачено по\n"
+    table += f"{make_valid_iin_or_bin('90010130001')};Ким Ян;assistance;14.10.2026;175200;10.2026"
+    matching = {"sheets": {"": {"defaults": {"service": build_edition("calculated").edition.code}}}}
+    upload = {"data": {"matching": json.dumps(matching)}, "files": {"file": ("old.csv", table.encode())}}
+    preview = (await office.send(office.tokens["official"], "POST", f"{IMPORTS}/tables/checks", **upload)).json()
+    assert ("E", "sum-is-of-one-payment") in [(one["column"], one["code"]) for one in preview["warnings"]]
+
+
 async def test_imported_assistance_bars_a_second_grant_for_its_months(office: Office) -> None:
     register = Move("register", at="counter calculated", enter={"applicant.number": "person-1"}, name="B")
     moves = register, Move("file-report", at="expertise B")
@@ -243,6 +253,22 @@ async def test_recalculation_adds_no_month_after_the_imported_end(office: Office
     await office.command("official", f"{COMMISSION}/determinations/{row['record']}/recalculations", body)
     await office.system.settle()
     assert (await read_statement(office))["committed"] == 2 * 37060
+    [raised] = (await office.find("official", f"{PAYMENTS}/review"))["raised_benefits"]
+    assert raised["application"] == row["record"]
+
+
+async def test_death_in_an_imported_family_opens_a_review(office: Office) -> None:
+    member = make_valid_iin_or_bin("90010130001")
+    world = await start(office)
+    path = await import_rows(office, world.resolve(ASSISTANCE | {"household": [{"number": member, "name": "Text"}]}))
+    await office.system.settle()
+    [row] = (await office.find("official", path))["items"]
+    assert row["record"] not in str(await office.find("official", f"{COMMISSION}/benefit-reviews"))
+    await office.command(
+        "official", f"{PAYMENTS}/circumstances", {"number": member, "ground": "death", "since": "2026-11-01"}
+    )
+    await office.system.settle()
+    assert row["record"] in str(await office.find("official", f"{COMMISSION}/benefit-reviews"))
 
 
 async def test_family_is_unknown_until_a_clerk_enters_it(office: Office) -> None:

@@ -17,6 +17,7 @@ from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.contracts.recalculations import BenefitRecalculated
+from shared.contracts.takeover import BenefitTakenOver
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.projections.projection import Projection, ReadModelRows
@@ -45,6 +46,7 @@ RELEVANT_EVENT_NAMES = frozenset(
         "ApplicantDetailsGiven",
         "PaymentDetailsChanged",
         "ApplicationDetermined",
+        "BenefitTakenOver",
         "PaymentMade",
         "PeopleListed",
         "ShareChanged",
@@ -56,6 +58,7 @@ RELEVANT_EVENT_NAMES = frozenset(
 """`ApplicationDetermined` may depart from a calculation. Earlier releases also published nothing else for an account."""
 GRANTING_EVENT_CLASSES: dict[str, type[ApplicationDetermined | BenefitRecalculated]] = {
     "ApplicationDetermined": ApplicationDetermined,
+    "BenefitTakenOver": BenefitTakenOver,
     "BenefitRecalculated": BenefitRecalculated,
 }
 APPLICANTS_SQL = """select subject, data::jsonb ->> 'provider' as provider,
@@ -217,7 +220,7 @@ PAYMENT_REVIEW_PROJECTION = Projection(
     load_review_context,
     project_review,
     person_column="person",
-    fold_version=3,
+    fold_version=4,
 )
 
 
