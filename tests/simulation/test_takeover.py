@@ -2,6 +2,7 @@
 
 import json
 from dataclasses import replace
+from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
@@ -10,6 +11,8 @@ import pytest
 from reglament.demo.people import make_valid_iin_or_bin
 from services.commission.decisions.determination.api import refuse_application
 from services.commission.decisions.determination.outdated_reports import warn_of_outdated_reports
+from services.commission.decisions.review.proposal import propose_recalculation
+from services.commission.decisions.review.review import load_review
 from services.intake.cases.application import answer_corrections
 from services.intake.cases.takeover import domain
 from services.intake.cases.takeover.claims import HeldContract, find_claim
@@ -265,10 +268,27 @@ async def test_death_in_an_imported_family_opens_a_review(office: Office) -> Non
     [row] = (await office.find("official", path))["items"]
     assert row["record"] not in str(await office.find("official", f"{COMMISSION}/benefit-reviews"))
     await office.command(
-        "official", f"{PAYMENTS}/circumstances", {"number": member, "ground": "death", "since": "2026-11-01"}
+        "official", f"{PAYMENTS}/circumstances", {"number": member, "ground": "death", "since": "2026-10-20"}
     )
     await office.system.settle()
     assert row["record"] in str(await office.find("official", f"{COMMISSION}/benefit-reviews"))
+    work = await office.system.nodes["commission"].begin_unit_of_work()
+    case = await load_case(work, row["record"])
+    assert (await propose_recalculation(work, case, await load_review(work, case))).since == date(2026, 11, 1)
+
+
+async def test_first_answers_of_an_imported_month_are_not_expected_in_later_months(office: Office) -> None:
+    world = await start(office)
+    path = await import_rows(office, world.resolve(ASSISTANCE | {"sum": "20000"}))
+    await office.system.settle()
+    [row] = (await office.find("official", path))["items"]
+    answers = {"household.1.born": "1990-05-14", "household.1.income": "0", "conditional": "false"}
+    old_refusal = {"refused_work": "true", "refused_work_on": "2020-01-15"}
+    for since, entered in (("2026-11-01", answers), ("2026-10-01", answers | old_refusal)):
+        body = {"since": since, "answers": entered, "reasons": "No income", "replace_stated": True}
+        await office.command("official", f"{COMMISSION}/determinations/{row['record']}/recalculations", body)
+        await office.system.settle()
+    assert (await office.find("official", f"{COMMISSION}/benefit-reviews"))["items"] == []
 
 
 async def test_family_is_unknown_until_a_clerk_enters_it(office: Office) -> None:

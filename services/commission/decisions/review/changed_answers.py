@@ -5,10 +5,19 @@ from datetime import date, datetime
 from itertools import takewhile
 from typing import NamedTuple
 
-from services.commission.decisions.recalculation.facts import Edits, FactKey, Facts, FactValue, apply_edits, find_edits
+from services.commission.decisions.recalculation.facts import (
+    Edits,
+    FactKey,
+    Facts,
+    FactValue,
+    apply_edits,
+    find_edits,
+    list_members,
+)
 from services.commission.decisions.review.causes import Cause, CauseKind
 from shared.contracts.intake import Relative
 from shared.procedure.form import ApplicationFormDefinition
+from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
 
 INHERITED = 0
 """Stands for the number of a recalculation, if the change was made in the cancelled case."""
@@ -36,10 +45,17 @@ class AnswerHistory:
     """
 
     def __init__(
-        self, form: ApplicationFormDefinition, months: Sequence[date], decided: Facts, late_start: date | None
+        self,
+        form: ApplicationFormDefinition,
+        months: Sequence[date],
+        decided: Facts,
+        late_start: date | None,
+        *,
+        is_imported: bool,
     ) -> None:
         self._late_start = late_start or date.min
         self._form = form
+        self._is_imported = is_imported
         self.decided = decided
         self.facts = dict.fromkeys(months, decided)
         self.changes: list[tuple[Facts, Recalculation]] = []
@@ -72,9 +88,17 @@ class AnswerHistory:
             is_repeated = self._expected[change.since].get(key) == _Expected(value, INHERITED)
             self._settle(key, own)
             is_left_out = change.since < self._late_start and key.row and key._replace(column="") not in change.facts
-            if not (is_repeated or is_left_out or change.is_undoing):
+            if not (is_repeated or is_left_out or change.is_undoing or self._is_first_entry(key, before, change.facts)):
                 self._expect_from(until, key, before.get(key), value)
         self.facts |= dict.fromkeys(own, change.facts)
+
+    def _is_first_entry(self, key: FactKey, before: Facts, after: Facts) -> bool:
+        """An imported month has no answers, so only a known family's gain or loss of a member is a change."""
+        if not (self._is_imported and before is self.decided):
+            return False
+        row = key._replace(column="")
+        has_moved = key.field == HOUSEHOLD_ROWS_CODE and (row in before) != (row in after)
+        return not (has_moved and list_members(before))
 
     def _settle(self, key: FactKey, months: list[date]) -> None:
         """The official's value stands, up to the first month that expects another one than the months before it."""

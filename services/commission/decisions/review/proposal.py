@@ -23,6 +23,7 @@ from services.commission.decisions.review.review import Review
 from shared.case.case import Case
 from shared.case.entered_answers import AnswersNotValid
 from shared.case.money.payment_status import get_granted_sum_by_month
+from shared.case.money.recalculations import has_imported_sum
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -66,7 +67,7 @@ async def _costs_days_of_month(
     try:
         return await calculate([*others, cause]) < await calculate(others)
     except (*REFUSALS_OF_EXAMPLE, AnswersNotValid):
-        return False
+        return has_imported_sum(case, month)  # It has no answers to compare by, so the family keeps its sum.
 
 
 def _apply_causes(case: Case, month: date, causes: Iterable[Cause]) -> Facts:

@@ -161,7 +161,9 @@ async def _begin_history(
 ) -> AnswerHistory:
     """A successor also inherits the changes that its predecessor had yet to make, but no quashed reduction."""
     decided = collect_facts(case.procedure.form, answers, case.household)
-    history = AnswerHistory(case.procedure.form, months, decided, find_late_start(case))
+    history = AnswerHistory(
+        case.procedure.form, months, decided, find_late_start(case), is_imported=has_taken_over_grant(case)
+    )
     earlier = await find_earlier_entitlement(work, case)
     if earlier and (gives := find_reviewable_benefit(earlier[0])) and gives.schedule is not None:
         inherited = await _replay_answers(work, earlier[0], gives)
