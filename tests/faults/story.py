@@ -14,8 +14,10 @@ from reglament.demo.driver import ActionMethod, ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.examples.format import ScriptedCaseAction
 from tests.faults.journal import ClockChangeUnanswered
-from tests.support.waiting import eventually
+from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 
+CLIENT_PATIENCE_SECONDS = 2 * 60 + TEST_TIMEOUT_SECONDS
+"""A long run keeps the database down for a minute, and then the brokers. A client must outlast both and the recovery."""
 SITTING_LEAD_TIME = timedelta(minutes=10)
 """Legal time keeps running during outages, and a sitting must still be in the future when it is finally convened."""
 MIN_CLOCK_STEP = timedelta(minutes=1)
@@ -57,9 +59,9 @@ class RealTimeDriver(ExampleCaseDriver):
         """Wait where the applicant could overtake the notification service, so that a case always has the same events."""
         for act in self.example_case.acts:
             if act.do == "check":
-                await eventually(self._is_cabinet_known)
+                await eventually(self._is_cabinet_known, CLIENT_PATIENCE_SECONDS)
             if act.do == "decline" or (act.do, act.party) == ("sign-contract", "applicant"):
-                await eventually(self._is_invitation_shown)
+                await eventually(self._is_invitation_shown, CLIENT_PATIENCE_SECONDS)
             await self.perform_at_current_time(act)
         return self.state
 

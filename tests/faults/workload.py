@@ -49,7 +49,7 @@ from tests.faults.bank import Bank, read_whole_feed
 from tests.faults.in_process import PROCEDURE
 from tests.faults.journal import Journal, RetryingTransport
 from tests.faults.plans import GRANT_PROCEDURE, HARDSHIP_PROCEDURE, MEMBER_COUNT, Plan, list_plans
-from tests.faults.story import RealTimeDriver, SharedStage
+from tests.faults.story import CLIENT_PATIENCE_SECONDS, RealTimeDriver, SharedStage
 from tests.faults.workload_damage import Observations, ObservedCase, find_workload_damage
 from tests.support.agencies import AddedAgency, add_agency
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
@@ -65,8 +65,6 @@ BUDGET_TENGE = "900000000.00"
 POLL_SECONDS = 0.1
 PAY_LIST_INTERVAL_SECONDS = 1.0
 FINISH_TIMEOUT_SECONDS = 2 * TEST_TIMEOUT_SECONDS
-CLIENT_PATIENCE_SECONDS = 2 * 60 + TEST_TIMEOUT_SECONDS
-"""A long run keeps the database down for a minute, and then the brokers. A client must outlast both and the recovery."""
 NOTHING_TO_PAY_CODES = ("nothing-due", "nobody-can-be-paid")
 
 

@@ -23,13 +23,13 @@ async def run_in_background(*loops: Coroutine[Any, Any, None]) -> AsyncIterator[
                 raise outcome
 
 
-async def eventually(condition: Callable[[], Awaitable[bool]]) -> None:
-    """Poll until the condition is true. Fail after TEST_TIMEOUT_SECONDS.
+async def eventually(condition: Callable[[], Awaitable[bool]], seconds: float = TEST_TIMEOUT_SECONDS) -> None:
+    """Poll until the condition is true. Fail after `seconds`.
 
     The pauses grow, so that a long wait leaves the processor to the work that it waits for.
     """
     pause_seconds = 0.005
-    async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
+    async with asyncio.timeout(seconds):
         while not await condition():
             await asyncio.sleep(pause_seconds)
             pause_seconds = min(1.1 * pause_seconds, 0.1)
