@@ -161,3 +161,12 @@ async def test_lower_sum_needs_an_announcement_that_leads_to_a_grant(
     monkeypatch.setattr(determination, "queue_departure", AsyncMock(side_effect=DepartureCannotBeConfirmed))
     with pytest.raises(Violation, match="offered-but-impossible grant-departing"):
         await history.player.play(grant, offer)
+
+
+async def test_no_announcement_is_asked_for_a_sum_that_the_budget_lacks(office: Office) -> None:
+    *moves, _, _, grant = load_history("lower-sum-is-stated-after-a-hearing")
+    moves.append(Move("set-budget", at="budgets", enter={"amount": "0.01"}))
+    history = await replay(office, [*moves, grant], "moves")
+    assert_invariants_held(history)
+    assert history.moves == moves
+    assert (grant.do, "lower-sum-not-announced") not in history.player.refusals

@@ -97,8 +97,8 @@ async def grant_application(
     proposal = _choose_benefit_to_grant(case, case.procedure.gives, command) if case.procedure.gives else None
     calculation, departure = await accept_grant_or_departure(work, case, command, proposal, at)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND).code
-    answers = await require_lower_sum_heard(work, case, step, command, calculation, at)
     gives = await _grant_benefit(work, case, command, proposal, calculation, at)
+    answers = await require_lower_sum_heard(work, case, step, command, calculation, at)
     await _require_sum_as_expected(work, case, command, gives)
     if departure:
         await queue_departure(work, acting, case, gives)
