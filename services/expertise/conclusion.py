@@ -86,9 +86,12 @@ def build_conclusion_text(
     findings: ExpertFindings,
     corrects: str | None = None,
     reason: str | None = None,
+    salt: UUID | None = None,
 ) -> str:
     """Return the canonical JSON of a conclusion, with its underlying opinions and the digests of the examined
     documents. `materials` are the examination's first ones. An opinion lists its own only if they differ.
+
+    A party sees the digest, and without the secret `salt` could use it to confirm a guess of the experts.
     """
     covered = findings.get_materials(materials)
 
@@ -104,7 +107,7 @@ def build_conclusion_text(
         "corrects": corrects,
         "reason": reason,
     }
-    return canonical(content)
+    return canonical(content | ({"salt": str(salt)} if salt else {}))
 
 
 def _serialize_findings(findings: ExpertFindings) -> dict[str, object]:

@@ -46,6 +46,8 @@ class ExpertExamination(Aggregate):
         materials: tuple[str, ...]
         scales: tuple[CriterionPointRange, ...]
         at: datetime
+        salt: UUID | None = None
+        """A random part of the conclusion's text, as secret as the experts. Earlier releases stored none."""
 
     class ExpertsAssigned(Aggregate.Event):
         experts: tuple[UUID, ...]
@@ -97,8 +99,10 @@ class ExpertExamination(Aggregate):
         materials: tuple[str, ...],
         scales: tuple[CriterionPointRange, ...],
         at: datetime,
+        salt: UUID | None = None,
     ) -> None:
         self.application, self.step, self.materials, self.scales = application, step, materials, scales
+        self.salt = salt
         self.experts: tuple[UUID, ...] = ()
         self.lead: UUID | None = None
         self.conflicts: dict[UUID, Personal] = {}
@@ -208,7 +212,9 @@ class ExpertExamination(Aggregate):
 
         `corrects` is the digest of the previous version.
         """
-        return build_conclusion_text(self.application, self.materials, self.opinions, findings, corrects, reason)
+        return build_conclusion_text(
+            self.application, self.materials, self.opinions, findings, corrects, reason, self.salt
+        )
 
     # -- helpers
 

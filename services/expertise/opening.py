@@ -1,6 +1,7 @@
 """Builds a new expert examination when a case reaches an `examine` step."""
 
 from datetime import datetime
+from uuid import uuid4
 
 from services.expertise.conclusion import CriterionPointRange
 from services.expertise.domain import ExpertExamination
@@ -14,7 +15,12 @@ def build_new_expert_examination(case: Case, open_step: OpenStep, now: datetime)
     """Return a new, unsaved expert examination for this step of the case."""
     at = max((e.at for e in open_step.dependencies), default=now)
     return ExpertExamination(
-        case.application, open_step.step.code, get_examined_document_hashes(case), get_criterion_point_ranges(case), at
+        case.application,
+        open_step.step.code,
+        get_examined_document_hashes(case),
+        get_criterion_point_ranges(case),
+        at,
+        salt=uuid4(),
     )
 
 

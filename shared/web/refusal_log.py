@@ -5,13 +5,16 @@ from collections import Counter
 from collections.abc import Hashable
 from contextlib import suppress
 from time import monotonic
+from typing import Any
 from uuid import UUID
 
 from asyncpg import ReadOnlySQLTransactionError
 from starlette.requests import HTTPConnection
 
+from shared.identity.roles import Role
 from shared.identity.source_address import ACCESS_PROBE_HEADER, get_signed_source_address, get_source_address
 from shared.identity.tokens import TokenInvalid, TokenRevoked
+from shared.kernel.postgres.pool import DbPool
 from shared.kernel.store.security_log import SecurityEntryKind, write_security_entry
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.refusal import Forbidden, Refused
@@ -21,8 +24,10 @@ MAX_LOG_ENTRIES_PER_CALLER = 50
 """The most denied requests that a process logs per time window for one account or one anonymous IP address."""
 MAX_ANONYMOUS_LOG_ENTRIES = 500
 """The most denied anonymous requests that a process logs per time window, for all IP addresses together."""
-TOKEN_ACCOUNT_ASGI_SCOPE_KEY = "reglament.account"  # noqa: S105 - not a token
-"""The key in the ASGI scope that holds the account of the request's token, once its signature is verified."""
+TOKEN_CALLER_ASGI_SCOPE_KEY = "reglament.claimed_caller"  # noqa: S105 - not a token
+"""The key in the ASGI scope that holds the caller of the request's token, once its signature is verified."""
+HAS_CASE_AND_EDITION_SQL = """select exists(select from events where subject = (
+  select data::jsonb ->> 'edition' from events where subject = $1 and type = 'ApplicationRegistered' limit 1))"""
 ACCESS_ERRORS_TO_LOG = (Forbidden, TokenInvalid, TokenRevoked)
 """The errors that are written to the security log as denied access.
 
@@ -70,13 +75,23 @@ async def log_denied_access(connection: HTTPConnection, refused: Refused) -> Non
         or _has_signed_access_probe_header(connection)
     ):
         return
-    account, route = scope.get(TOKEN_ACCOUNT_ASGI_SCOPE_KEY), getattr(scope.get("route"), "path", None)
+    caller, route = scope.get(TOKEN_CALLER_ASGI_SCOPE_KEY), getattr(scope.get("route"), "path", None)
+    account = caller.account if caller else None
     ids = _find_uuids_in_url_path(connection)
     details = {"reason": refused.code(), "method": scope.get("method", "WEBSOCKET"), "route": route, **ids}
     if kind := state.refusal_quota.choose_log_entry_kind(account, get_source_address(), tuple(details.items())):
         subject = details.pop("account", None)
         with suppress(*TRANSIENT_ERRORS, ReadOnlySQLTransactionError):
+            if caller and caller.has_role(Role.INSTITUTE_EXPERT):
+                await _remove_ids_of_unknown_cases(state.node.store.pool, details)
             await write_security_entry(state.node.store.pool, kind, actor=account, subject=subject, **details)
+
+
+async def _remove_ids_of_unknown_cases(pool: DbPool, details: dict[str, Any]) -> None:
+    """A service that lacks a case could not hide its expert's entry from the parties."""
+    for name in details.keys() & {"application", "id"}:
+        if not await pool.fetchval(HAS_CASE_AND_EDITION_SQL, str(details[name])):
+            del details[name]
 
 
 def _has_signed_access_probe_header(connection: HTTPConnection) -> bool:

@@ -170,6 +170,13 @@ class TestExpertSecrecy:
         parked = (await counter.get(f"/records/parked/{encode_cursor(*RECORD_POSITION)}", Role.OPERATOR)).json()
         assert (str(expert) in str(event), parked["headers"]) == (False, [])
 
+    async def test_experts_refusal_is_logged_without_the_id_of_an_unknown_case(self, counter: IntakeClient) -> None:
+        known, unknown = await counter.register_application(), str(uuid4())
+        for case, role in ((known, Role.INSTITUTE_EXPERT), (unknown, Role.INSTITUTE_EXPERT), (unknown, Role.EXECUTOR)):
+            await counter.get(f"/facts/{case}", role, account=uuid4())
+        log = (await counter.get("/security-log", Role.AUDITOR, kind="access-refused")).json()
+        assert [entry["details"].get("id") for entry in reversed(log["items"])] == [known, None, unknown]
+
 
 class TestEventsByTrace:
     async def test_events_are_found_by_traceparent_trace_id_or_correlation_id(self, counter: IntakeClient) -> None:

@@ -122,7 +122,7 @@ class CaseOfToday:
             SimpleNamespace(id=event.id, at=datetime(2030, 1, 1, 0, 0, second, tzinfo=UTC))
             for second, event in enumerate(self.events)
         ]
-        context: Any = SimpleNamespace(get_case=lambda *_: self.case)
+        context: Any = SimpleNamespace(get_case=lambda *_: self.case, list_predecessors=lambda _: [])
         return build_task_read_model_rows(self.case.subject, rows, context)
 
 

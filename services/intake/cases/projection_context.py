@@ -13,7 +13,6 @@ from shared.case.case import Case
 from shared.case.money.figures import build_subject_id_for_reference_amounts, collect_reference_amounts_known_at_vote
 from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.commission import ApplicationDecided
-from shared.contracts.intake import AnyRegistered
 from shared.contracts.people import PeopleGranted, PeopleProposed, part_of
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
@@ -26,14 +25,12 @@ class RegisterProjectionContext(ProjectionContext):
     """The data, other than a case's own events, that is needed to build the case's row in the register.
 
     - `reference_amounts_at_vote`: the amounts that convert a proposed benefit to tenge, by case id and act.
-    - `earlier_events`: the events of the same application's earlier cases, whose decisions were cancelled, by case id.
     - `granted_by_last_batch`: the number of people whom a list granted its benefit, by the subject of its last batch.
     """
 
     reference_amounts_at_vote: Mapping[tuple[str | None, str], OperatorEnteredReferenceAmounts] = field(
         default_factory=dict
     )
-    earlier_events: Mapping[str, Sequence[EventRow]] = field(default_factory=dict)
     granted_by_last_batch: Mapping[str, int] = field(default_factory=dict)
 
     def count_people_granted(self, case: Case) -> int:
@@ -44,24 +41,18 @@ class RegisterProjectionContext(ProjectionContext):
             raise EventDependencyMissing(batch)
         return self.granted_by_last_batch[batch]
 
-    def list_predecessors(self, case: Case) -> list[Case]:
-        """Return the same application's earlier cases, whose decisions were cancelled, oldest first. Most cases have none."""
-        subjects = (str(earlier.application) for earlier in case.registered.predecessors)
-        return [self.get_case(case.service, subject, self.earlier_events[subject]) for subject in subjects]
-
 
 async def load_register_projection_context(
     store: EventStore, vault: KeyVault, rows: Sequence[EventRow]
 ) -> RegisterProjectionContext:
-    earlier = await _load_events_of_replaced_cases(store, rows)
-    all_rows = [*rows, *(r for case in earlier.values() for r in case)]
-    context = await load_projection_context(store, vault, all_rows)
+    context = await load_projection_context(store, vault, rows)
+    all_rows = [*rows, *(r for case in context.earlier_events.values() for r in case)]
     amounts = await _load_reference_amounts(store, rows, context)
     return RegisterProjectionContext(
         context.keys,
         context.editions,
         reference_amounts_at_vote=amounts,
-        earlier_events=earlier,
+        earlier_events=context.earlier_events,
         granted_by_last_batch=await _count_people_granted_by_lists(store, all_rows),
     )
 
@@ -70,16 +61,6 @@ async def _count_people_granted_by_lists(store: EventStore, rows: Sequence[Event
     batches = [part_of(UUID(r.subject), from_json(r.data)["parts"]) for r in rows if r.type == PeopleProposed.name()]
     events = await store.read_streams(f"commission:{batch}" for batch in batches) if batches else ()
     return {row.subject or "": from_json(row.data)["so_far"] for row in events if row.type == PeopleGranted.name()}
-
-
-async def _load_events_of_replaced_cases(store: EventStore, rows: Sequence[EventRow]) -> dict[str, list[EventRow]]:
-    """Load the events of the earlier cases that the cases in `rows` replace."""
-    registrations = (from_json(row.data) for row in rows if row.type == AnyRegistered.name())
-    subjects = {earlier["application"] for data in registrations for earlier in data.get("predecessors", ())}
-    events: dict[str, list[EventRow]] = {subject: [] for subject in subjects}
-    for row in await store.read_integration_events_for_subjects(subjects) if subjects else ():
-        events[row.subject or ""].append(row)
-    return events
 
 
 async def _load_reference_amounts(

@@ -23,6 +23,7 @@ from pydantic_core import to_json
 
 from services.notification.cabinet.projections import get_calendar_and_display_names_version
 from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID, build_task_read_model_rows
+from shared.case.people.parties import find_successors_that_inherit_parties
 from shared.case.projections import is_case_event, load_projection_context
 from shared.case.routine_events import is_pay_list_confirmation
 from shared.identity.roles import Role
@@ -222,8 +223,9 @@ WORK_QUEUE_PROJECTION = Projection(
     load_projection_context,
     build_task_read_model_rows,
     person_column="person",
-    fold_version=17,
+    fold_version=18,
     inputs_version=get_calendar_and_display_names_version,
+    find_dependents=find_successors_that_inherit_parties,
     ignores=is_pay_list_confirmation,
 )
 

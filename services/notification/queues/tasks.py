@@ -53,6 +53,7 @@ from shared.case.people.address import get_applicant_address, is_home_visit
 from shared.case.people.holders import find_task_holder, list_task_participants
 from shared.case.people.imported_household import find_outdated_income_step
 from shared.case.people.parties import (
+    list_ids_of_own_and_inherited_parties,
     list_ids_of_parties,
 )
 from shared.case.progress import OpenStep
@@ -94,6 +95,9 @@ def build_task_read_model_rows(subject: str, rows: list[EventRow], context: Proj
         for o in case.progress.open_steps
         for part in list_task_participants(case, o)
     ]
+    for task in step_rows:
+        if task["role"] == Role.INSTITUTE_EXPERT:  # Once escalated, it shows the expert to the head.
+            task["parties"] = list_ids_of_own_and_inherited_parties(case, context)
     tasks = [
         *step_rows,
         *_iter_complaint_and_payment_task_rows(case, recorded),

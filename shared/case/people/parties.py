@@ -4,7 +4,7 @@ The parties are the applicant, the members of the household, every current or fo
 the case's list of benefit recipients. A person who was struck from the list remains a party.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from uuid import UUID
 
@@ -12,6 +12,7 @@ from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.people.officials import load_iins_of_officials
 from shared.case.people.representation import list_representatives
+from shared.case.projections import ProjectionContext
 from shared.case.refusals import OfficialIsPartyToCase
 from shared.contracts.intake import ApplicationAdmitted
 from shared.contracts.people import PeopleProposed, part_of
@@ -19,7 +20,7 @@ from shared.contracts.recalculations import BenefitRecalculated, ReductionIntend
 from shared.identity.digests import compute_iin_or_bin_digest
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 
 RECIPIENT_LISTS_NAMING_PERSON_SQL = (
@@ -29,6 +30,11 @@ RECIPIENT_LISTS_NAMING_PERSON_SQL = (
 COUNT_BATCHES_OF_RECIPIENTS_SQL = (
     "select count(*) from events where subject = any($1::text[]) and type = 'PeopleListed'"
 )
+SUCCESSORS_SQL = """with recursive chain(subject) as (
+  select unnest($1::text[])
+  union select (select data::jsonb ->> 'successor' from events
+    where events.subject = chain.subject and type = 'DecisionCancelled' limit 1) from chain
+) select subject from chain where subject <> all($1::text[])"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +73,21 @@ def list_ids_of_parties(case: Case) -> list[str]:
     """Return what a read model stores to hide a case from its parties. The case's id stands for its list of recipients."""
     accounts = map(str, get_applicant_and_representative_accounts(case))
     return sorted({case.subject, *accounts, *_get_iins_of_parties_without_linked_account(case)})
+
+
+def list_ids_of_own_and_inherited_parties(case: Case, context: ProjectionContext) -> list[str]:
+    """For a row that names an expert. Its projection needs `find_successors_that_inherit_parties`."""
+    predecessors = context.list_predecessors(case) if case.procedure.is_calculated else []
+    inherited = map(_get_iins_of_parties_without_linked_account, predecessors)
+    return sorted(set(list_ids_of_parties(case)).union(*inherited))
+
+
+async def find_successors_that_inherit_parties(store: EventStore, events: Sequence[EventRow]) -> set[str]:
+    """A recalculation can arrive after the successor's events, or be made after the successor has ended."""
+    changed = [
+        event.subject for event in events if event.type in (BenefitRecalculated.name(), ReductionIntended.name())
+    ]
+    return {row["subject"] for row in await store.pool.fetch(SUCCESSORS_SQL, changed)} if changed else set()
 
 
 async def load_ids_that_make_official_a_party(work: UnitOfWork, account: UUID) -> list[str]:

@@ -114,6 +114,7 @@ class FeedBuilder:
         cores = count_usable_cores()
         self._workers = self._workers or start_worker_process_pool(cores)
         picklable = [task._replace(rows=[tuple(row) for row in task.rows]) for task in tasks]  # type: ignore[misc]
+        context = ProjectionContext(context.keys, context.editions)  # Its event rows cannot be pickled.
         futures = [
             self._workers.submit(compute_feed_rows_in_worker, picklable[i::cores], context) for i in range(cores)
         ]

@@ -23,13 +23,15 @@ from shared.case.conversation import find_last_message_with_expert
 from shared.case.examination import EXAMINATION_STEP_KIND, ExaminationSummary, summarize_examination
 from shared.case.loading import may_have_step_of_kind
 from shared.case.people.parties import (
-    list_ids_of_parties,
+    find_successors_that_inherit_parties,
+    list_ids_of_own_and_inherited_parties,
     load_ids_that_make_official_a_party,
 )
 from shared.case.projections import ProjectionContext, is_case_event
 from shared.case.routine_events import is_routine_event
 from shared.contracts.expertise import ExpertiseConcluded, ExpertiseCorrected
 from shared.contracts.intake import MaterialsSent
+from shared.contracts.recalculations import BenefitRecalculated
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -69,7 +71,7 @@ def build_examination_rows(subject: str, rows: list[EventRow], context: Projecti
         {
             "subject": subject,
             "person": case.person,
-            "parties": list_ids_of_parties(case),
+            "parties": list_ids_of_own_and_inherited_parties(case, context),
             "edition": case.digest,
             **{name: getattr(registered, name) for name in ("provider", "procedure", "unit")},
             **{name: getattr(summary, name) for name in ("state", "due", "experts", "lead")},
@@ -96,16 +98,22 @@ def _build_result_columns(case: Case, summary: ExaminationSummary) -> dict[str, 
     return {"ended_on": case.calendar.to_local_date(ended.at) if ended else None, "recommended": None}
 
 
+def _cannot_change_row(row: EventRow) -> bool:
+    """A recalculation can add a party."""
+    return is_routine_event(row) and row.type != BenefitRecalculated.name()
+
+
 EXAMINATIONS_PROJECTION = Projection(
     "examinations",
     CREATE_TABLE_SQL,
     is_case_event,
     load_register_projection_context,
     build_examination_rows,
-    fold_version=2,
+    fold_version=3,
     person_column="person",
     inputs_version=get_all_calendar_data_versions,
-    ignores=is_routine_event,
+    find_dependents=find_successors_that_inherit_parties,
+    ignores=_cannot_change_row,
 )
 
 
