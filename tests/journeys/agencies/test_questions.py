@@ -62,7 +62,7 @@ async def test_check_shows_the_demo_registers_answer_and_can_still_admit(own_ins
     await own_installation.operator.command(f"{INTAKE}/accounts", account)
     path = f"{INTAKE}/applications/{application}"
     await own_installation.send_ok("executor", f"{path}/questions", {"question": "tax-arrears"})
-    answer = ("The applicant has tax arrears", "Demo register", "as of 25 November 2019", "ref. DEMO-")
+    answer = ("The applicant has tax arrears", "Demo register", "as of 25 November ·", "ref. DEMO-")
     async with open_portal(own_installation, DEMO_USERS["executor"].number) as portal:
         for page in ("", "/admit"):
             await wait_for_text(portal, f"/cases/{application}{page}", *answer)
