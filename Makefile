@@ -39,7 +39,7 @@ stack: install ## run the services as separate processes over Kafka (ARGS="--bro
 docs: $(VENV)/.installed-test ## build the manual as build/manual/index.html, and check its links
 	@$(BIN)/mkdocs build
 
-screenshots: $(VENV)/.installed-test ## retake the pictures in the guides, the manual and the README (needs chromium, chromium-l10n and npm)
+screenshots: $(VENV)/.installed-test ## retake the pictures in the guides, the manual and the README (needs chromium, chromium-l10n, fonts-noto-core and npm)
 	@CHROMIUM=$(or $(CHROMIUM),$(shell command -v chromium)) $(BIN)/python -m tests.browser.pictures
 
 bundle: $(VENV)/.installed-test ## build one file that installs Reglament on a machine without a network (PYTHON_VERSION=3.12)
