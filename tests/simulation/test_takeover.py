@@ -52,6 +52,8 @@ CONTRACT = PERSON | {"of": "grant", "number": "firm-1", "kind": "contract", "dec
 CONTRACT |= {"sum": "600000", "paid": "200000"}
 ASSISTANCE = BENEFIT | {"of": "calculated", "benefit": "assistance", "decided_on": "2026-10-14", "sum": "58400"}
 SPENDING = {"of": "direct", "kind": "spending", "spent_on": "2026-04-01", "sum": "1000000"}
+PROJECT = {"project_months": "6", "jobs": "2"}
+PROJECT |= {"budget.1.item": "Text", "budget.1.from_grant": "200000", "budget.1.own_funds": "100000"}
 REACHABLE_STEPS = [
     f"{kind} {step.code}"
     for kind in SOURCE_BY_KIND
@@ -709,7 +711,8 @@ async def test_running_case_can_be_finished(office: Office, place: str) -> None:
     row = PERSON | {"of": kind, "number": number} | build_running_case(kind, step)
     world = await start(office, take_over(row, lag=2))
     assert [opened["step"] for opened in (await world.fetch_state(world.cases["A"]))["open"]] == [step]
-    history = await play(office, take_over(row), until="ending")
+    enter_project = Move("correct-registration", at="intake A", enter={"project": PROJECT})
+    history = await play(office, take_over(row), *([enter_project] if kind == "innovation" else []), until="ending")
     ended = (await history.player.world.load(history.player.world.cases["A"])).progress.ended
     assert ended.outcome == "assistance" if step == "determine" else ended.ending_event.step
 

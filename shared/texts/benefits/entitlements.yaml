@@ -178,7 +178,7 @@ problems:
     fix: {kk: Өрісті бос қалдырыңыз., ru: Оставьте поле пустым., en: Leave the field empty.}
   answers-missing:
     title: {kk: Есептеуге жауаптар жетіспейді, ru: Для расчёта не хватает ответов, en: The calculation needs more answers}
-    detail: {kk: "Жетіспейтіні: {fields}.", ru: "Не хватает: {fields}.", en: "Missing: {fields}."}
+    detail: {kk: "{number} ісінде жетіспейтіні: {fields}.", ru: "В деле {number} не хватает: {fields}.", en: "Missing in case {number}: {fields}."}
     fix:
       kk: Оларды өтінішке не тиісті қорытындыға енгізіңіз.
       ru: Внесите их в заявление или в соответствующее заключение.

@@ -72,6 +72,7 @@ async def test_grant_without_a_known_payment_is_refused(district: District) -> N
     unanswered = await district.create_application(0)
     problem = (await district.office.post(HEAD, f"/determinations/{unanswered}/grant", what="uneven")).json()
     assert problem["code"] == "answers-missing"
+    assert "SZK/2016/" in problem["detail"], "a ranking must say which of its cases lacks them"
     assert any(title in problem["detail"] for title in FIELDS[0]["title"].values())
     assert await grant(district, await apply(district, rate="0"), "uneven") == "nothing-to-pay"
     assert await district.get_reserved_and_owed() == ("0.00", "0.00")

@@ -67,14 +67,14 @@ def require_grant_advised(case: Case, calculation: Calculation, benefit: Benefit
     if benefit and calculation.outcome == "refuse":
         raise BenefitDoesNotApply(what=benefit.title, paragraph=benefit.paragraph)
     if calculation.outcome == "incomplete":
-        raise build_answers_missing_error(case.procedure, calculation.missing)
+        raise build_answers_missing_error(case, calculation.missing)
 
 
 async def require_benefit_applies(work: UnitOfWork, case: Case, benefit: BenefitDefinition) -> None:
     """Raise BenefitDoesNotApply, AnswersMissing or one of `CALCULATION_FAILURES`."""
     holds = check_benefit_condition(await load_calculator(work, case, work.now), benefit) if benefit.when else True
     if isinstance(holds, Unknown):
-        raise build_answers_missing_error(case.procedure, holds.missing)
+        raise build_answers_missing_error(case, holds.missing)
     if not holds:
         raise BenefitDoesNotApply(what=benefit.title, paragraph=benefit.paragraph)
 

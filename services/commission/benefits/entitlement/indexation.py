@@ -183,7 +183,7 @@ async def _index_months(
     """Replace the months whose figures are now known, with the answers that were `used`. Return whether that is all."""
     gives, definition = entitlement.gives, get_benefit_definition(case.procedure, entitlement.gives)
     calculated = calculate_payments(
-        gives, create_recalculator(case, used, used.answers, entered, months.__contains__), used.starts_on
+        case, gives, create_recalculator(case, used, used.answers, entered, months.__contains__), used.starts_on
     )
     household = find_household_of_month(case, min(months, default=date.min))
     grants = await find_earlier_grants(work, case, definition, used.answers, household)

@@ -35,9 +35,9 @@ class BenefitAmountFixedByLaw(Refused, code="amount-printed"):
 
 
 class AnswersMissing(Refused):
-    """The benefit cannot be granted, because its calculation needs the answers to `fields`."""
+    """The application `number` cannot be granted, because its calculation needs the answers to `fields`."""
 
-    param_names = ("fields",)
+    param_names = ("fields", "number")
     is_temporary = True
 
 

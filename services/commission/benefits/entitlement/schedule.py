@@ -41,9 +41,9 @@ def calculate_scheduled_benefit(
     """
     definition = get_benefit_definition(case.procedure, proposal)
     payments = (
-        _state_payments(definition, calculator, first, stated)
+        _state_payments(case, definition, calculator, first, stated)
         if stated
-        else calculate_payments(proposal, calculator, first, advice)
+        else calculate_payments(case, proposal, calculator, first, advice)
     )
     payments = select_payable_months(case, definition, payments, covered)
     if definition.up_to and definition.amount is not None and not stated:
@@ -57,10 +57,10 @@ def calculate_scheduled_benefit(
 
 
 def _state_payments(
-    definition: BenefitDefinition, calculator: Calculator, first: date, stated: Decimal
+    case: Case, definition: BenefitDefinition, calculator: Calculator, first: date, stated: Decimal
 ) -> list[CalculatedPayment]:
     if isinstance(months := calculator.list_payment_months(definition, first), Unknown):
-        raise build_answers_missing_error(calculator.procedure, months.missing)
+        raise build_answers_missing_error(case, months.missing)
     return [CalculatedPayment(month=month, sum=f"{stated:.2f}", stated=True) for month in months]
 
 
@@ -72,7 +72,7 @@ def find_first_free_month(case: Case, covered: Set[date]) -> date:
 
 
 def calculate_payments(
-    proposal: Proposed, calculator: Calculator, first: date | None, advice: Calculation | None = None
+    case: Case, proposal: Proposed, calculator: Calculator, first: date | None, advice: Calculation | None = None
 ) -> list[CalculatedPayment]:
     """Return the payments, including those of zero. With `up_to`, none exceeds the proposal or its month's ceiling.
 
@@ -84,7 +84,7 @@ def calculate_payments(
     advised = advice if advice and advice.outcome == "grant" and definition.amount is not None else None
     payments = list(advised.payments) if advised else calculator.calculate_payments(definition, first)
     if isinstance(payments, Unknown):
-        raise build_answers_missing_error(calculator.procedure, payments.missing)
+        raise build_answers_missing_error(case, payments.missing)
     if definition.up_to and definition.amount is not None:
         return [p.model_copy(update={"sum": f"{min(Decimal(p.sum), count):.2f}"}) for p in payments]
     return payments
@@ -155,9 +155,10 @@ def create_recalculator(
     return calculator
 
 
-def build_answers_missing_error(procedure: Procedure, paths: Iterable[str]) -> AnswersMissing:
+def build_answers_missing_error(case: Case, paths: Iterable[str]) -> AnswersMissing:
     named = list(paths)[:MAX_NAMED_MISSING_ANSWERS]
-    return AnswersMissing(fields=[describe_answer_in_all_languages(procedure, path) for path in named])
+    fields = [describe_answer_in_all_languages(case.procedure, path) for path in named]
+    return AnswersMissing(fields=fields, number=case.registered.number)
 
 
 def describe_answer_in_all_languages(procedure: Procedure, path: str) -> TrilingualName:

@@ -81,9 +81,9 @@ async def recalculate_from_month(
     starts_on = since if since in list_months_lost_to_late_start(case, gives) else used.starts_on
     calculation = calculate_grant(calculator, gives.what, starts_on)
     if calculation.outcome == "incomplete":
-        raise build_answers_missing_error(case.procedure, calculation.missing)
+        raise build_answers_missing_error(case, calculation.missing)
     has_ended = set(calculation.grounds) - set(decided.grounds) or (decided.what and not calculation.what)
-    payments = [] if has_ended else calculate_payments(gives, calculator, starts_on, calculation)
+    payments = [] if has_ended else calculate_payments(case, gives, calculator, starts_on, calculation)
     months = [] if has_ended else calculator.list_payment_months(definition, starts_on)
     if since not in list_payment_months(gives) and (isinstance(months, Unknown) or since not in months):
         raise MonthOutsideBenefit
