@@ -66,7 +66,7 @@ async def _load_events_of_replaced_cases(store: EventStore, rows: Sequence[Event
     given = [row for row in rows if row.subject in subjects]
     missing = subjects - {row.subject for row in given}
     loaded = await store.read_integration_events_for_subjects(missing) if missing else []
-    for row in (*given, *loaded):
+    for row in sorted((*given, *loaded), key=lambda row: (row.stream, row.version)):
         events[row.subject or ""].append(row)
     return events
 
