@@ -5,7 +5,6 @@ The list can then call the same functions as the page of one case, and no read m
 
 from collections import defaultdict
 from collections.abc import Iterable
-from functools import cache
 from uuid import UUID
 
 from shared.case.case import Case, CaseEventBodyT
@@ -14,7 +13,7 @@ from shared.case.loading import blank_sensitive_fields_if_erased, load_regulatio
 from shared.case.progress import CaseProgress
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import AnyRegistered, RegistrationCorrected
-from shared.contracts.topics import TOPICS
+from shared.contracts.topics import collect_event_names
 from shared.kernel.commands.cache import find_person_ids_in_events
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.read_sql import READ_EVENTS_BY_SUBJECT_SQL
@@ -52,7 +51,7 @@ async def load_case_excerpts(
     if not (subjects := list(set(map(str, applications)))):
         return {}
     event_types = (AnyRegistered, RegistrationCorrected, *event_types)
-    rows = await work.store.pool.fetch(READ_EXCERPTS_SQL, subjects, _list_event_names(event_types))
+    rows = await work.store.pool.fetch(READ_EXCERPTS_SQL, subjects, list(collect_event_names(*event_types)))
     await work.load_person_keys(find_person_ids_in_events(rows))
     editions = await load_regulation_editions_for_events(work.store, rows)
     events_by_subject = defaultdict[str, list[CaseEvent]](list)
@@ -65,8 +64,3 @@ async def load_case_excerpts(
         case = Case(work.service.name, subject, events, registered, editions[registered.edition])
         excerpts[case.application] = CaseExcerpt(blank_sensitive_fields_if_erased(case), event_types)
     return excerpts
-
-
-@cache
-def _list_event_names(event_types: CaseEventTypes) -> list[str]:
-    return [topic.fact.name() for topic in TOPICS if issubclass(topic.fact, event_types)]

@@ -1,6 +1,7 @@
 """The registry of integration events: each event's Kafka topic, publishers and consumers."""
 
 from dataclasses import dataclass
+from functools import cache
 
 from pydantic_core import from_json
 
@@ -286,6 +287,12 @@ def topic_of(owner: str, name: str, meta: str) -> Topic:
     if (owner, name) not in OF_SEVERAL_FORMS:
         return first
     return LATER.get((owner, name, from_json(meta).get("class_version", 1)), first)
+
+
+@cache
+def collect_event_names(*events: type[PublicFact]) -> frozenset[str]:
+    """Return the stored names of the events for which `isinstance(event, events)` holds, so also of their subclasses."""
+    return frozenset(topic.fact.name() for topic in TOPICS if issubclass(topic.fact, events))
 
 
 def topics_of(owner: str) -> tuple[Topic, ...]:

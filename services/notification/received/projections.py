@@ -12,7 +12,7 @@ from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.intake import WithdrawalRequested
 from shared.contracts.money import ShareChanged
 from shared.contracts.people import PeopleGranted, PeopleListed
-from shared.contracts.takeover import BenefitTakenOver
+from shared.contracts.topics import collect_event_names
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
@@ -28,7 +28,7 @@ create index on {table}(person, day desc);
 """
 SELECT_BENEFITS_BY_PERSON_SQL = "select * from views.received where person = $1 order by day desc limit 100"
 BATCH_EVENT_NAMES = {PeopleGranted.name(), ShareChanged.name()}
-GRANT_EVENT_NAMES = {ApplicationDetermined.name(), BenefitTakenOver.name()}
+GRANT_EVENT_NAMES = collect_event_names(ApplicationDetermined)
 CASE_EVENT_NAMES = {*GRANT_EVENT_NAMES, WithdrawalRequested.name(), WithdrawalDeclined.name()}
 """An annulment is a request to withdraw the application."""
 

@@ -29,7 +29,7 @@ from shared.contracts.commission import ApplicationDecided, ApplicationDetermine
 from shared.contracts.hearing import RefusalIntended
 from shared.contracts.intake import ApplicantErased, ApplicationRefused, FigureSet
 from shared.contracts.payment_orders import PaymentConfirmed
-from shared.contracts.takeover import BenefitTakenOver
+from shared.contracts.topics import collect_event_names
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow, EventStore
 
@@ -53,10 +53,7 @@ TO_RAISE_SQL = (
     " order by number, subject limit $2"
 )
 MAX_BENEFITS_PER_ORDER = 10_000
-DECIDING_EVENTS = frozenset(
-    event.name()
-    for event in (ApplicationDetermined, BenefitTakenOver, ApplicationDecided, ApplicationRefused, RefusalIntended)
-)
+DECIDING_EVENTS = collect_event_names(ApplicationDetermined, ApplicationDecided, ApplicationRefused, RefusalIntended)
 FREQUENT_EVENTS_WITHOUT_EFFECT = frozenset({PaymentMade.name(), PaymentConfirmed.name()})
 
 

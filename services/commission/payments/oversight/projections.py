@@ -18,6 +18,7 @@ from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.contracts.takeover import BenefitTakenOver
+from shared.contracts.topics import collect_event_names
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.projections.projection import Projection, ReadModelRows
@@ -45,8 +46,7 @@ RELEVANT_EVENT_NAMES = frozenset(
     {
         "ApplicantDetailsGiven",
         "PaymentDetailsChanged",
-        "ApplicationDetermined",
-        "BenefitTakenOver",
+        *collect_event_names(ApplicationDetermined),
         "PaymentMade",
         "PeopleListed",
         "ShareChanged",

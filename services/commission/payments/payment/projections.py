@@ -32,7 +32,7 @@ from shared.case.routine_events import is_reminder_or_confirmation
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.money import ShareChanged, Standing
 from shared.contracts.payment_details import PaymentDetails
-from shared.contracts.takeover import BenefitTakenOver
+from shared.contracts.topics import collect_event_names
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.projections.totals import Totals
 from shared.kernel.store.event_store import EventRow, EventStore
@@ -178,7 +178,7 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
         for s in get_latest_payment_change_per_recipient(rows, context.keys).values()
         if context.keys.has_key(s.person)
     ]
-    if any(row.type in (ApplicationDetermined.name(), BenefitTakenOver.name()) for row in rows):
+    if any(row.type in collect_event_names(ApplicationDetermined) for row in rows):
         case = context.get_case("commission", subject, rows)
         if (gives := get_granted_benefit(case)) and (gives.payments or gives.schedule is not None):
             identity = {
