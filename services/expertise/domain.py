@@ -3,7 +3,7 @@
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import datetime
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from eventsourcing.domain import event
 
@@ -47,7 +47,7 @@ class ExpertExamination(Aggregate):
         scales: tuple[CriterionPointRange, ...]
         at: datetime
         salt: UUID | None = None
-        """A random part of the conclusion's text, as secret as the experts. Earlier releases stored none."""
+        """Only old events have one. It now comes with the first opinion."""
 
     class ExpertsAssigned(Aggregate.Event):
         experts: tuple[UUID, ...]
@@ -70,6 +70,8 @@ class ExpertExamination(Aggregate):
         expert: UUID
         findings: ExpertFindings
         at: datetime
+        salt: UUID | None = None
+        """A random part of the conclusion's text, as secret as the experts. It is set if the examination has none yet."""
 
     class ConclusionSubmitted(Aggregate.Event):
         by: UUID
@@ -149,7 +151,7 @@ class ExpertExamination(Aggregate):
         self._validate_findings(findings)
         if self.opinions.get(expert) != findings:
             self._require_conclusion_not_filed()
-            self._apply_opinion_given(expert, findings, at)
+            self._apply_opinion_given(expert, findings, at, None if self.salt else uuid4())
 
     def file_conclusion(
         self, by: UUID, findings: ExpertFindings, at: datetime, institute: dict[str, str] | None = None
@@ -263,8 +265,9 @@ class ExpertExamination(Aggregate):
         self._record_expert_change_time(at)
 
     @event(ExpertOpinionGiven)
-    def _apply_opinion_given(self, expert: UUID, findings: ExpertFindings, at: datetime) -> None:
+    def _apply_opinion_given(self, expert: UUID, findings: ExpertFindings, at: datetime, salt: UUID | None) -> None:
         self.opinions[expert] = findings
+        self.salt = self.salt or salt
         self._record_last_activity_time(at)
 
     @event(ConclusionSubmitted)

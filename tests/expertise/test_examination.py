@@ -271,6 +271,7 @@ class TestConclusionText:
         examination.assign_experts((LAURA,), LAURA, NOW)
         examination.give_opinion(LAURA, build_findings("good"), NOW)
         findings_json = '{"points":{"feasibility":2,"novelty":4},"recommended":true,"words":"good"}'
+        examination.salt = None  # as when an earlier release took all opinions
         assert examination.build_conclusion_json(build_findings("good")) == (
             f'{{"application":"{APPLICATION}","conclusion":{findings_json},"corrects":null,'
             f'"materials":["{"a" * 64}"],"opinions":{{"{LAURA}":{findings_json}}},"reason":null}}'
