@@ -53,7 +53,6 @@ from shared.case.people.address import get_applicant_address, is_home_visit
 from shared.case.people.holders import find_task_holder, list_task_participants
 from shared.case.people.imported_household import find_outdated_income_step
 from shared.case.people.parties import (
-    list_ids_of_own_and_inherited_parties,
     list_ids_of_parties,
 )
 from shared.case.progress import OpenStep
@@ -95,9 +94,6 @@ def build_task_read_model_rows(subject: str, rows: list[EventRow], context: Proj
         for o in case.progress.open_steps
         for part in list_task_participants(case, o)
     ]
-    for task in step_rows:
-        if task["role"] == Role.INSTITUTE_EXPERT:  # Once escalated, it shows the expert to the head.
-            task["parties"] = list_ids_of_own_and_inherited_parties(case, context)
     tasks = [
         *step_rows,
         *_iter_complaint_and_payment_task_rows(case, recorded),
@@ -106,7 +102,8 @@ def build_task_read_model_rows(subject: str, rows: list[EventRow], context: Proj
         *_iter_early_decision_task_rows(case, recorded),
         *_iter_household_task_rows(case, recorded),
     ]
-    return [task | {"digest": _compute_task_digest(task)} for task in tasks]
+    parties = list_ids_of_parties(case, context)
+    return [task | {"parties": parties, "digest": _compute_task_digest(task)} for task in tasks]
 
 
 def _compute_task_digest(task: Mapping[str, object]) -> int:
@@ -156,7 +153,6 @@ def _build_task_columns_from_case(case: Case) -> dict[str, object]:
     return {
         "subject": case.subject,
         "provider": case.registered.provider,
-        "parties": list_ids_of_parties(case),
         "applicant": case.corrected_fields.get("applicant.name", case.registered.applicant.name.text),
     }
 

@@ -69,17 +69,14 @@ def _get_iins_of_parties_without_linked_account(case: Case) -> set[str]:
     return {number for number in numbers if number}
 
 
-def list_ids_of_parties(case: Case) -> list[str]:
-    """Return what a read model stores to hide a case from its parties. The case's id stands for its list of recipients."""
-    accounts = map(str, get_applicant_and_representative_accounts(case))
-    return sorted({case.subject, *accounts, *_get_iins_of_parties_without_linked_account(case)})
+def list_ids_of_parties(case: Case, context: ProjectionContext) -> list[str]:
+    """Return what a read model stores to hide a case from its parties. The case's id stands for its list of recipients.
 
-
-def list_ids_of_own_and_inherited_parties(case: Case, context: ProjectionContext) -> list[str]:
-    """For a row that names an expert. Its projection needs `find_successors_that_inherit_parties`."""
+    The projection needs `find_successors_that_inherit_parties`.
+    """
+    ids = {case.subject, *map(str, get_applicant_and_representative_accounts(case))}
     predecessors = context.list_predecessors(case) if case.procedure.is_calculated else []
-    inherited = map(_get_iins_of_parties_without_linked_account, predecessors)
-    return sorted(set(list_ids_of_parties(case)).union(*inherited))
+    return sorted(ids.union(*map(_get_iins_of_parties_without_linked_account, [*predecessors, case])))
 
 
 async def find_successors_that_inherit_parties(store: EventStore, events: Sequence[EventRow]) -> set[str]:

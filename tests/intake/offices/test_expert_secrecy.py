@@ -57,7 +57,7 @@ def test_digest_cannot_be_rebuilt_from_the_right_expert_and_findings() -> None:
     assert real.conclusions[0].digest != guess.conclusions[0].digest
 
 
-async def test_rows_with_an_expert_know_a_party_added_to_a_predecessor(node: ServiceNode) -> None:
+async def test_rows_know_a_party_added_to_a_predecessor(node: ServiceNode) -> None:
     first, second, third = chain = [uuid4() for _ in range(3)]
     stories = [build_examined_case(*chain[:count]) for count in range(3)]
     for story, successor in zip(stories, (second, third), strict=False):

@@ -24,7 +24,7 @@ from shared.case.examination import EXAMINATION_STEP_KIND, ExaminationSummary, s
 from shared.case.loading import may_have_step_of_kind
 from shared.case.people.parties import (
     find_successors_that_inherit_parties,
-    list_ids_of_own_and_inherited_parties,
+    list_ids_of_parties,
     load_ids_that_make_official_a_party,
 )
 from shared.case.projections import ProjectionContext, is_case_event
@@ -71,7 +71,7 @@ def build_examination_rows(subject: str, rows: list[EventRow], context: Projecti
         {
             "subject": subject,
             "person": case.person,
-            "parties": list_ids_of_own_and_inherited_parties(case, context),
+            "parties": list_ids_of_parties(case, context),
             "edition": case.digest,
             **{name: getattr(registered, name) for name in ("provider", "procedure", "unit")},
             **{name: getattr(summary, name) for name in ("state", "due", "experts", "lead")},
