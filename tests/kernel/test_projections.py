@@ -99,7 +99,8 @@ class TestFailingFold:
         assert await read_renewals(store) == {"abai": 0, "auezov": 0}
         [parked] = await held_events.list_dead_letter_events(store)
         assert (parked.subscription, parked.subject) == ("loans", "abai")
-        assert [r.fields["event"] for r in caplog.records if r.message == "projection-failed"] == [parked.event_id]
+        [logged] = [record.fields for record in caplog.records if record.message == "projection-failed"]
+        assert (logged["read_model"], logged["event"]) == ("loans", parked.event_id)
 
     async def test_retry_folds_dead_lettered_subject(self, store: EventStore, vault: KeyVault) -> None:
         await record_loan_opened(store, vault, "abai")

@@ -462,9 +462,9 @@ class TestTracePage:
             projection.compute_read_model_rows_from_events,
         )
 
-        def compute_or_fail(fold, subject, rows, context):
+        def compute_or_fail(name, fold, subject, rows, context):
             is_broken = subject == filing.id and current_service() == "notification"
-            return compute((lambda *_: {}["name"]) if is_broken else fold, subject, rows, context)
+            return compute(name, (lambda *_: {}["name"]) if is_broken else fold, subject, rows, context)
 
         await installation.wait_until_consistent(filing.id)
         monkeypatch.setattr(projection, "compute_read_model_rows_from_events", compute_or_fail)

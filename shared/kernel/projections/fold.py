@@ -44,7 +44,7 @@ class PicklableEventRow(namedtuple("Carried", ("tx", "position", *NewEventRow._f
 
 
 def compute_read_model_rows_from_events(
-    fold: EventsToRowsFunction, subject: str, rows: Sequence[EventRow], context: Any
+    read_model: str, fold: EventsToRowsFunction, subject: str, rows: Sequence[EventRow], context: Any
 ) -> tuple[JsonRows, EventHoldBackRequest | None]:
     """Compute the read model rows of one subject (such as an application) from its events, and return them as JSON.
 
@@ -57,7 +57,7 @@ def compute_read_model_rows_from_events(
     except TRANSIENT_ERRORS:
         raise
     except Exception as error:
-        log_failure("projection-failed", error, event=rows[-1].id)
+        log_failure("projection-failed", error, read_model=read_model, event=rows[-1].id)
         return [], EventHoldBackRequest(subject, START_POSITION, rows[-1].id, error=held_events.describe_error(error))
 
 

@@ -172,7 +172,7 @@ class Projector:
         for subject, rows in sorted(fold_input.events_by_subject.items()):
             await asyncio.sleep(0)  # folding many subjects takes seconds, so let other tasks run
             subject_rows, hold = compute_read_model_rows_from_events(
-                self.projection.fold, subject, rows, fold_input.context
+                self.projection.name, self.projection.fold, subject, rows, fold_input.context
             )
             json_rows += subject_rows
             holds += [hold] if hold else []

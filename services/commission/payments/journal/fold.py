@@ -20,6 +20,7 @@ from services.commission.payments.journal.domain import KeptTotals
 from services.commission.payments.journal.entries import ZERO, Entry
 from services.commission.payments.journal.findings import iter_findings
 from services.commission.payments.journal.posting import Fund, Ledger, build_entry, get_fund_of_budget
+from services.commission.payments.journal.projections import JOURNAL_NAME
 from services.commission.payments.journal.proposals import is_granted_above_proposal
 from services.commission.payments.journal.sources import Sources
 from shared.calendar.today import DEFAULT_TIME_ZONE
@@ -59,7 +60,9 @@ async def fold_subjects(sources: Sources, subjects: Iterable[str]) -> Folded:
         rows = sources.list_rows(subject) or [
             row for application in sources.applications[subject][1:] for row in sources.case_rows[application]
         ]
-        json_rows, hold = compute_read_model_rows_from_events(_fold, subject, rows, sources) if rows else ([], None)
+        json_rows, hold = (
+            compute_read_model_rows_from_events(JOURNAL_NAME, _fold, subject, rows, sources) if rows else ([], None)
+        )
         if hold:
             folded.holds.append(hold)
         else:
