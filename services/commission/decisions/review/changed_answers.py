@@ -55,7 +55,7 @@ class AnswerHistory:
     ) -> None:
         self._late_start = late_start or date.min
         self._form = form
-        self._is_imported = is_imported
+        self._months_without_answers = set(months if is_imported else ())
         self.decided = decided
         self.facts = dict.fromkeys(months, decided)
         self.changes: list[tuple[Facts, Recalculation]] = []
@@ -88,16 +88,17 @@ class AnswerHistory:
             is_repeated = self._expected[change.since].get(key) == _Expected(value, INHERITED)
             self._settle(key, own)
             is_left_out = change.since < self._late_start and key.row and key._replace(column="") not in change.facts
-            if not (is_repeated or is_left_out or change.is_undoing or self._is_first_entry(key, before, change.facts)):
+            if not (is_repeated or is_left_out or change.is_undoing or self._is_first_entry(key, before, change)):
                 self._expect_from(until, key, before.get(key), value)
         self.facts |= dict.fromkeys(own, change.facts)
+        self._months_without_answers -= set(own)
 
-    def _is_first_entry(self, key: FactKey, before: Facts, after: Facts) -> bool:
+    def _is_first_entry(self, key: FactKey, before: Facts, change: Recalculation) -> bool:
         """An imported month has no answers, so only a known family's gain or loss of a member is a change."""
-        if not (self._is_imported and before is self.decided):
+        if change.since not in self._months_without_answers:
             return False
         row = key._replace(column="")
-        has_moved = key.field == HOUSEHOLD_ROWS_CODE and (row in before) != (row in after)
+        has_moved = key.field == HOUSEHOLD_ROWS_CODE and (row in before) != (row in change.facts)
         return not (has_moved and list_members(before))
 
     def _settle(self, key: FactKey, months: list[date]) -> None:
