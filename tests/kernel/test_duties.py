@@ -59,7 +59,8 @@ async def test_duty_is_handed_over_only_after_its_batch(workers: list[EventStore
             with second.apply_for("journal") as wanted:
                 async with held.take_turn():
                     await eventually(lambda: asyncio.sleep(0.1, not held.may_work.is_set()))
-                    assert not wanted.may_work.is_set()
+                    await asyncio.sleep(0.1)  # A release would follow within one query.
+                    assert (held.has_lock, wanted.may_work.is_set()) == (True, False)
                 await eventually(lambda: asyncio.sleep(0, wanted.may_work.is_set()))
             await eventually(lambda: asyncio.sleep(0, held.may_work.is_set()))  # The second worker's loop has ended.
 
