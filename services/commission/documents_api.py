@@ -37,7 +37,6 @@ from shared.documents.rendering import PdfDocument
 from shared.identity.roles import ACCOUNT_ROLES
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.kinds import APPLICANT_PARTY_CODE
 from shared.refusal import Refused
 from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading
@@ -123,11 +122,8 @@ async def _list_contract_documents(
         with suppress(Refused):
             if not is_applicant:
                 require_may_read_case_part(caller, CasePart.CONTRACT, CaseAccessScope(case.registered.provider))
-            url, signature = (
-                f"{COMMISSION_API_PREFIX}/contracts/{case.subject}",
-                contract.signatures.get(APPLICANT_PARTY_CODE),
-            )
-            scans = range(1, len(signature.scans) + 1) if signature and with_scans else ()
+            url = f"{COMMISSION_API_PREFIX}/contracts/{case.subject}"
+            scans = range(1, len(contract.scans) + 1) if with_scans else ()
             return [("contract", f"{url}/paper"), *(("contract-scan", f"{url}/scan?file={file}") for file in scans)]
     return []
 

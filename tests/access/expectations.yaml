@@ -442,6 +442,7 @@ commission:
   GET /contracts/{application}/scan: contract-readers no-example
   POST /contracts/{application}/signatures: applicant head agency institute-head
   POST /contracts/{application}/paper-signature: clerk
+  POST /contracts/{application}/scan: clerk
   POST /contracts/{application}/decline: applicant clerk
   POST /contracts/{application}/closure: head
   PUT /contracts/{application}/requisites: applicant clerk head

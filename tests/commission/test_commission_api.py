@@ -629,6 +629,33 @@ class TestContract:
         after = await list_missing_files(office.store, office.vault)
         assert [problem.subject for problem in after if problem not in before] == [f"contract:{application}"]
 
+    async def test_replaced_scan_is_hidden_from_the_applicant_and_kept_for_officials(
+        self, office: CommissionDriver
+    ) -> None:
+        application = applicant = await office.create_granted_application("paper")
+        digest, path = await office.get_contract_digest(application), f"/contracts/{application}"
+        wrong, extra, right = map(make_sample_scan_pdf, ("wrong", "extra", "right"))
+
+        async def download(reader: UUID, **query: int) -> bytes | int:
+            response = await office.client.get(
+                f"/api/commission/v1{path}/scan", params=query, headers=office._headers(reader)
+            )
+            return response.content if response.is_success else response.status_code
+
+        assert (await office.upload(CLERK, f"{path}/scan", right)).json()["code"] == "contract-not-signed-on-paper"
+        assert (await office.upload(CLERK, f"{path}/paper-signature", wrong, extra, digest=digest)).is_success
+        assert (await office.upload(CLERK, f"{path}/scan", b"MZ")).json()["code"] == "unknown-format"
+        for _ in range(2):
+            assert (await office.upload(CLERK, f"{path}/scan", right)).is_success
+
+        assert [await download(applicant, **query) for query in ({}, {"file": 2}, {"replaced": 1})] == [right, 404, 404]
+        assert [await download(HEAD, replaced=number, file=2) for number in (1, 2)] == [extra, 404]
+        assert [scan["by"] for scan in (await office.get_json(HEAD, path))["replaced_scans"]] == [str(CLERK)]
+        await office.store.pool.execute("delete from documents where digest = $1", hashlib.sha256(right).hexdigest())
+        assert f"contract:{application}" in {
+            one.subject for one in await list_missing_files(office.store, office.vault)
+        }
+
     async def test_scan_of_a_refused_signature_is_not_stored(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application("paper")
         path = f"/contracts/{application}/paper-signature"

@@ -84,6 +84,7 @@ A digest, a list of digests, or a document's address or format: >
   AgendaEntry.conclusion AnyRegistered.edition Application.DocumentsSentToInstitute.digests
   BenefitRecipientList.RecipientListProposed.file ContractDrawn.digest ContractPartySigned.digest
   ContractPartySigned.scan ContractSignature.scan ContractSigned.digest ContractSigned.scan Document.digest
+  GrantContract.ScanReplaced.scans
   ContractSignature.more_scans Document.more_digests MaterialsSent.scans StoredFiledDocument.more_digests
   Application.DocumentsSentToInstitute.scans Application.WrongScanRemoved.digest DocumentRemoved.digest
   Document.media_type ExpertExamination.ConclusionCorrected.corrects ExpertExamination.ConclusionCorrected.digest

@@ -96,6 +96,10 @@ async def offer_contract_commands(
 ) -> AsyncIterator[CandidateCommand]:
     path_params, digest = {"application": contract.terms.application}, {"digest": contract.digest}
     time_fields = preset_fields_to_stop_applicant_backdating(caller)
+    if contract.scans:
+        yield CandidateCommand(
+            "replace-contract-scan", api.replace_contract_scan, path_params, schema=PAPER_SIGNATURE_SCHEMA
+        )
     if contract.in_force or contract.end_state:
         return
     terms, document = (

@@ -22,6 +22,7 @@ from services.commission.contract.refusals import (
     ContractAlreadyDeclinedOrClosed,
     ContractAlreadyInForce,
     ContractAlreadySigned,
+    ContractNotSignedOnPaper,
     ContractTextChanged,
     NotAContractParty,
     SigningDeadlineNotPassed,
@@ -80,9 +81,15 @@ class ContractSignature(BaseModel):
     scan: Digest | None = None
     more_scans: tuple[Digest, ...] = ()
 
-    @property
-    def scans(self) -> tuple[str, ...]:
-        return (self.scan, *self.more_scans) if self.scan else ()
+
+class ReplacedScan(BaseModel):
+    """The SHA-256 of an earlier scan's files, who replaced it, and when."""
+
+    model_config = ConfigDict(frozen=True)
+
+    scans: tuple[Digest, ...]
+    by: UUID
+    at: datetime
 
 
 class ContractSum(SensitiveModel):
@@ -132,6 +139,11 @@ class GrantContract(Aggregate):
     class SignedByParty(Aggregate.Event):
         party: str
         signature: ContractSignature
+        at: datetime
+
+    class ScanReplaced(Aggregate.Event):
+        scans: tuple[Digest, ...]
+        by: UUID
         at: datetime
 
     class ContractCameIntoForce(Aggregate.Event):
@@ -231,6 +243,7 @@ class GrantContract(Aggregate):
         self.requisites: Personal | None = None
         self.signatures: dict[str, ContractSignature] = {}
         self.signed_at: dict[str, datetime] = {}
+        self.replaced_scans: list[ReplacedScan] = []
         self.in_force = False
         self.end_state: Literal["declined", "closed"] | None = None
         self.orders: dict[int, ContractOrder] = {}
@@ -244,6 +257,12 @@ class GrantContract(Aggregate):
     def entered_requisites(self) -> Mapping[str, Mapping[str, str]]:
         """The details (such as address and bank account) that were entered by hand for this contract, by party."""
         return dict(json.loads((self.requisites and self.requisites.text) or "{}"))
+
+    @property
+    def scans(self) -> tuple[str, ...]:
+        """The files of the contract as the applicant signed it on paper."""
+        signature = self.signatures.get(APPLICANT_PARTY_CODE)
+        return (signature.scan, *signature.more_scans) if signature and signature.scan else ()
 
     # -- rules
 
@@ -290,6 +309,13 @@ class GrantContract(Aggregate):
         self._add_party_signature(
             APPLICANT_PARTY_CODE, ContractSignature(by=by, scan=scan, more_scans=more_scans), digest, at
         )
+
+    def replace_scan(self, scans: tuple[str, ...], by: UUID, at: datetime) -> None:
+        """Replace the files of the signature on paper. The signature and its time stand."""
+        if not self.scans:
+            raise ContractNotSignedOnPaper
+        if scans != self.scans:
+            self._record_scan_replaced(scans, by, at)
 
     def decline_contract_as_applicant(
         self, by: UUID, reason: Personal | None, at: datetime, *, represents: bool = False
@@ -435,6 +461,12 @@ class GrantContract(Aggregate):
     def _record_signed_by_party(self, party: str, signature: ContractSignature, at: datetime) -> None:
         self.signatures[party], self.signed_at[party] = signature, at
 
+    @event(ScanReplaced)
+    def _record_scan_replaced(self, scans: tuple[Digest, ...], by: UUID, at: datetime) -> None:
+        self.replaced_scans.append(ReplacedScan(scans=self.scans, by=by, at=at))
+        recorded_by = self.signatures[APPLICANT_PARTY_CODE].by
+        self.signatures[APPLICANT_PARTY_CODE] = ContractSignature(by=recorded_by, scan=scans[0], more_scans=scans[1:])
+
     @event(ContractCameIntoForce)
     def _record_contract_came_into_force(self, at: datetime) -> None:
         self.in_force = True
@@ -461,6 +493,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "contract.drawn": GrantContract.ContractDrafted,
     "contract.redrawn": GrantContract.ContractRedrafted,
     "contract.signed": GrantContract.SignedByParty,
+    "contract.scan-replaced": GrantContract.ScanReplaced,
     "contract.came-into-force": GrantContract.ContractCameIntoForce,
     "contract.declined": GrantContract.DeclinedByApplicant,
     "contract.closed": GrantContract.UnsignedContractClosed,

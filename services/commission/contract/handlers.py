@@ -276,6 +276,20 @@ async def record_paper_signature(
     return str(application)
 
 
+async def replace_scan(work: UnitOfWork, acting: ActorContext, application: UUID, files: list[bytes]) -> str:
+    """The earlier files stay stored, so that one clerk cannot destroy the evidence on which a grant was paid."""
+    contract, case = await _load_contract_and_case(work, acting, application)
+    acting.caller.require_service_provider_role(Role.CHANCELLERY, provider=case.registered.provider)
+    acting.set_actor_role(work, Role.CHANCELLERY, provider=case.registered.provider)
+    case.require_not_erased()
+    files_by_digest = await check_and_hash_scans(files, "/scan")
+    contract.replace_scan(tuple(files_by_digest), acting.account, work.now)
+    for file in files_by_digest.values():
+        work.add_document(case.person, file)
+    work.save_aggregate(contract)
+    return str(application)
+
+
 async def _order_payment_if_just_signed(work: UnitOfWork, case: Case, contract: GrantContract) -> None:
     """Fix the account of the first payment order, so that no later correction changes what a treasury has read."""
     if contract.pending_events and (order := contract.orders.get(1)):

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from services.commission.contract.domain import GrantContract, GrantContractTerms
+from services.commission.contract.domain import GrantContract, GrantContractTerms, ReplacedScan
 from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 from shared.web.available_commands.schemas import CommandConfirmationValue, format_confirmation_values
@@ -31,6 +31,7 @@ class GrantContractResponse(BaseModel):
     missing: list[str] = Field(description="Parties that haven't signed", examples=[["applicant"]])
     state: Literal["open", "in-force", "declined", "closed"]
     version: int
+    replaced_scans: list[ReplacedScan] = Field([], description="Earlier scans of the signature on paper, oldest first")
 
 
 def build_contract_response(contract: GrantContract, language: Language) -> GrantContractResponse:
@@ -44,4 +45,5 @@ def build_contract_response(contract: GrantContract, language: Language) -> Gran
         missing=[party for party in contract.terms.parties if party not in contract.signatures],
         state=contract.end_state or ("in-force" if contract.in_force else "open"),
         version=contract.version,
+        replaced_scans=contract.replaced_scans,
     )

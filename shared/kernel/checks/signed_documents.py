@@ -20,9 +20,9 @@ SELECT_APPLICATION_SCANS_SQL = """select filed.stream, file #>> '{}',
 """Selects the filed scans, except those that an official removed afterwards, because their files are deleted."""
 SELECT_CONTRACT_SCANS_SQL = f"""select signed.stream, scan #>> '{{}}', issued.owner
   from ({SELECT_ISSUED_DOCUMENT_FILES_SQL}) issued join events signed on signed.stream = replace(issued.place, '/', ':'),
-    unnest(array['$.signature.scan', '$.signature.more_scans[*]']::jsonpath[]) path,
+    unnest(array['$.signature.scan', '$.signature.more_scans[*]', '$.scans[*]']::jsonpath[]) path,
     jsonb_path_query(signed.data::jsonb, path) scan
-  where signed.type = 'contract.signed'"""
+  where signed.type in ('contract.signed', 'contract.scan-replaced')"""
 """Selects the scans of contracts that were signed on paper. They have the same owner as the contract's document."""
 SELECT_CONVERSATION_SCANS_SQL = """select sent.stream, file #>> '{}',
     (first.data::jsonb #>> '{registration,applicant,person}')::uuid

@@ -19,6 +19,14 @@ commands:
       ru: Скан договора, подписанного заявителем на бумаге, приложится к делу.
       en: The scan of the contract that the applicant signed on paper goes into the case.
     done: {kk: "Өтініш берушінің қолы енгізілді", ru: "Подпись заявителя внесена", en: "The applicant's signature is recorded"}
+  replace-contract-scan:
+    routine: true
+    title: {kk: "Шарттың сканын ауыстыру", ru: "Заменить скан договора", en: "Replace the contract's scan"}
+    effect:
+      kk: Қол қойылған шарттың барлық бетін тіркеңіз. Өтініш беруші бұрынғы сканды енді аша алмайды, бірақ ол тексеру үшін сақталады. Қол қойылған күн өзгермейді.
+      ru: Приложите все страницы подписанного договора. Заявитель больше не откроет прежний скан, но он сохранится для проверки. Дата подписи не изменится.
+      en: Attach all pages of the signed contract. The applicant can no longer open the earlier scan, but it is kept for audits. The date of the signature does not change.
+    done: {kk: "Шарттың сканы ауыстырылды", ru: "Скан договора заменён", en: "The contract's scan is replaced"}
   decline-contract:
     title: {kk: "Шарттан бас тарту", ru: "Отказаться от договора", en: "Decline the contract"}
     effect:
@@ -174,6 +182,12 @@ problems:
       kk: Өтініш беруші жеке кабинетінде өзі қол қояды немесе бас тартады.
       ru: Заявитель сам подписывает или отклоняет договор в личном кабинете.
       en: The applicant signs or declines in the personal cabinet.
+  contract-not-signed-on-paper:
+    title: {kk: "Шарттың ауыстыратын сканы жоқ", ru: "У договора нет скана, который можно заменить", en: "The contract has no scan to replace"}
+    fix:
+      kk: Өтініш беруші қағазда қол қойса, алдымен оның қолын енгізіңіз.
+      ru: Если заявитель подписал договор на бумаге, сначала внесите его подпись.
+      en: If the applicant signed on paper, record their signature first.
   contract-text-changed:
     title: {kk: "Бұл осы шарттың мәтіні емес", ru: "Это не текст этого договора", en: "This isn't the contract's text"}
     fix:

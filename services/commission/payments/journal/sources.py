@@ -38,6 +38,7 @@ EVENTS_WITHOUT_MONEY = frozenset(
         "contract.drawn",
         "contract.redrawn",
         "contract.signed",
+        "contract.scan-replaced",
         "contract.declined",
         "contract.closed",
         "people.awaited",
