@@ -64,6 +64,7 @@ async def test_rows_know_a_party_added_to_a_predecessor(node: ServiceNode) -> No
         story.add(DecisionCancelled(happened_at=AT, successor=successor, number="2"), "intake")
     added = Relative(number=personal(OTHER_IIN), name=personal("Самат"), mark="m")
     stories[0].add(BenefitRecalculated(happened_at=AT, household=(added,)))
+    del stories[1].events[1:-1]  # Its task is the executor's check.
     for application, story in zip(chain, stories, strict=True):
         await store_case(node, application, story)
 
@@ -74,3 +75,5 @@ async def test_rows_know_a_party_added_to_a_predecessor(node: ServiceNode) -> No
         assert [OTHER_IIN in from_json(row)["parties"] for row in rows if str(EXPERT) in row] == [True]
         assert projection.find_subject_to_update(recalculation) == str(first)
         assert await projection.find_dependents(node.store, [recalculation]) == {str(second), str(third)}
+    rows, _ = await projector.compute_read_model_rows(await projector.load_projection_input([str(second)]))
+    assert [(row["role"], OTHER_IIN in row["parties"]) for row in map(from_json, rows)] == [("executor", True)]
