@@ -47,7 +47,7 @@ class ExpertExamination(Aggregate):
         scales: tuple[CriterionPointRange, ...]
         at: datetime
         salt: UUID | None = None
-        """Only old events have one. It now comes with the first opinion."""
+        """Read for the events that have one. The salt is written with the first opinion."""
 
     class ExpertsAssigned(Aggregate.Event):
         experts: tuple[UUID, ...]

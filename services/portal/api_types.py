@@ -1126,6 +1126,13 @@ class CommissionContractSignatureShown(TypedDict):
 
 
 @final
+class ReplacedScan(TypedDict):
+    scans: list[str]
+    by: str
+    at: str
+
+
+@final
 class GrantContractResponse(TypedDict):
     terms: GrantContractTerms
     text: str
@@ -1135,6 +1142,7 @@ class GrantContractResponse(TypedDict):
     missing: list[str]
     state: Literal["open", "in-force", "declined", "closed"]
     version: int
+    replaced_scans: list[ReplacedScan]
 
 
 @final

@@ -644,12 +644,15 @@ class TestContract:
 
         assert (await office.upload(CLERK, f"{path}/scan", right)).json()["code"] == "contract-not-signed-on-paper"
         assert (await office.upload(CLERK, f"{path}/paper-signature", wrong, extra, digest=digest)).is_success
+        for signer, party in ((HEAD, "provider"), (AGENCY, "financial-agency")):
+            await office.post_ok(signer, f"{path}/signatures", party=party, digest=digest)
         assert (await office.upload(CLERK, f"{path}/scan", b"MZ")).json()["code"] == "unknown-format"
         for _ in range(2):
             assert (await office.upload(CLERK, f"{path}/scan", right)).is_success
 
         assert [await download(applicant, **query) for query in ({}, {"file": 2}, {"replaced": 1})] == [right, 404, 404]
         assert [await download(HEAD, replaced=number, file=2) for number in (1, 2)] == [extra, 404]
+        assert await download(AGENCY, replaced=1) == 404
         assert [scan["by"] for scan in (await office.get_json(HEAD, path))["replaced_scans"]] == [str(CLERK)]
         await office.store.pool.execute("delete from documents where digest = $1", hashlib.sha256(right).hexdigest())
         assert f"contract:{application}" in {

@@ -217,16 +217,16 @@ class Player:
         body = await self._upload_scans(token, offer["form"], body)
         payload: Json = {"json": body}
         if offer["media_type"] != "application/json":
-            files = [(name, file) for name, value in body.items() for file in self._build_files(value)]
+            files = [(name, file) for name, value in body.items() for file in self._build_files(value, move.do)]
             payload = {"data": {name: value for name, value in body.items() if name not in dict(files)}, "files": files}
         response = await office.send(token, offer["method"], offer["href"], is_dry_run=is_dry_run, **payload)
         if response.is_success and (violations := find_body_violations(offer, body)):
             raise Violation(f"untrue-body-schema {move.do}", "; ".join(violations))
         return response
 
-    def _build_files(self, value: Any) -> list[tuple[str, bytes, str]]:
+    def _build_files(self, value: Any, text: str = "scan") -> list[tuple[str, bytes, str]]:
         if value in ("scan", ["scan"]):
-            return [("scan.pdf", make_sample_scan_pdf("scan"), "application/pdf")]
+            return [("scan.pdf", make_sample_scan_pdf(text), "application/pdf")]
         if value != "table":
             return []
         accounts = [self.world.resolve(f"account-{number}") for number in (11, 12)]

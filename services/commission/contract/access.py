@@ -1,7 +1,10 @@
 """Decides when a case gets its contract, and from when the contract may be read."""
 
-from services.commission.contract.domain import GrantContract
+from services.commission.contract.domain import GrantContract, ReplacedScan
 from shared.case.case import Case
+from shared.case.people.parties import CallerIdentity, is_caller_party_to_case
+from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.format import ProcedureStep
 
 SIGN_CONTRACT_STEP = "sign-contract"
@@ -37,6 +40,16 @@ def is_contract_visible(case: Case, contract: GrantContract, *, to_applicant: bo
     if contract.signatures or contract.end_state or case.progress.get_open_step(step.code):
         return True
     return not to_applicant and should_case_get_contract(case) and _does_step_wait_only_for_applicant_notice(case, step)
+
+
+async def list_readable_replaced_scans(
+    work: UnitOfWork, identity: CallerIdentity, case: Case, contract: GrantContract
+) -> list[ReplacedScan]:
+    """A replaced scan may be another person's paper, so only those who check the payment get it."""
+    scope = CaseAccessScope(case.registered.provider)
+    if not (contract.replaced_scans and can_read_case_part(identity.caller, CasePart.PAYMENTS, scope)):
+        return []
+    return [] if await is_caller_party_to_case(work, identity, case) else contract.replaced_scans
 
 
 def _does_step_wait_only_for_applicant_notice(case: Case, step: ProcedureStep) -> bool:

@@ -31,10 +31,14 @@ class GrantContractResponse(BaseModel):
     missing: list[str] = Field(description="Parties that haven't signed", examples=[["applicant"]])
     state: Literal["open", "in-force", "declined", "closed"]
     version: int
-    replaced_scans: list[ReplacedScan] = Field([], description="Earlier scans of the signature on paper, oldest first")
+    replaced_scans: list[ReplacedScan] = Field(
+        [], description="Earlier scans of the signature on paper, oldest first. Only for the provider and auditors."
+    )
 
 
-def build_contract_response(contract: GrantContract, language: Language) -> GrantContractResponse:
+def build_contract_response(
+    contract: GrantContract, replaced_scans: list[ReplacedScan], language: Language
+) -> GrantContractResponse:
     signed = [SignatureShown(party=p, **s.model_dump()) for p, s in contract.signatures.items()]
     return GrantContractResponse(
         terms=contract.terms,
@@ -45,5 +49,5 @@ def build_contract_response(contract: GrantContract, language: Language) -> Gran
         missing=[party for party in contract.terms.parties if party not in contract.signatures],
         state=contract.end_state or ("in-force" if contract.in_force else "open"),
         version=contract.version,
-        replaced_scans=contract.replaced_scans,
+        replaced_scans=replaced_scans,
     )

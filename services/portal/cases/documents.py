@@ -31,14 +31,25 @@ async def _list_contract_scans(visit: PortalRequestContext, application: PathVal
     contract = await none_if_unavailable(
         visit.api.read("/api/commission/v1/contracts/{application}", application=application)
     )
-    signatures = contract["signatures"] if contract else []
-    count = sum(1 + len(signature["more_scans"]) for signature in signatures if signature["scan"])
-    title = visit.translate("contract-scan")
+    if contract is None:
+        return []
+    path = f"{CONTRACTS_PATH}/{application}/scan"
+    count = sum(1 + len(signature["more_scans"]) for signature in contract["signatures"] if signature["scan"])
+    files = _list_files_of_scan(visit, visit.translate("contract-scan"), f"{path}?", count)
+    for number, scan in enumerate(contract["replaced_scans"], 1):
+        title = visit.translate("contract-scan-replaced").format(number)
+        files += _list_files_of_scan(visit, title, f"{path}?replaced={number}&", len(scan["scans"]))
+    return files
+
+
+def _list_files_of_scan(
+    visit: PortalRequestContext, title: str, url_prefix: str, count: int
+) -> list[PrintableDocumentListItem]:
     return [
         {
             "kind": "contract-scan",
             "title": visit.translate("file-n-of").format(title, number, count) if count > 1 else title,
-            "href": f"{CONTRACTS_PATH}/{application}/scan?file={number}",
+            "href": f"{url_prefix}file={number}",
         }
         for number in range(1, count + 1)
     ]

@@ -38,6 +38,7 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/cases/*/correct-registration": {ANY_ROLE: "clerk#correct"},
     "/cases/*/annul-registration": {ANY_ROLE: "clerk#correct"},
     "/cases/*/remove-scan": {ANY_ROLE: "clerk#correct"},
+    "/cases/*/replace-contract-scan": {ANY_ROLE: "clerk#correct"},
     "/cases/*/file-report": {ANY_ROLE: "executor#report"},
     "/visits": {ANY_ROLE: "executor#report"},
     "/cases/*/compute-income": {ANY_ROLE: "executor#report"},

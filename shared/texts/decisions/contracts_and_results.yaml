@@ -20,6 +20,7 @@ commands:
       en: The scan of the contract that the applicant signed on paper goes into the case.
     done: {kk: "Өтініш берушінің қолы енгізілді", ru: "Подпись заявителя внесена", en: "The applicant's signature is recorded"}
   replace-contract-scan:
+    section: mistake
     routine: true
     title: {kk: "Шарттың сканын ауыстыру", ru: "Заменить скан договора", en: "Replace the contract's scan"}
     effect:
