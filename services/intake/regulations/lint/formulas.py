@@ -5,7 +5,7 @@ A guard can be written in many ways, so a missing one is found by evaluating sam
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from datetime import date, timedelta
+from datetime import date
 from fractions import Fraction
 from graphlib import TopologicalSorter
 from itertools import groupby
@@ -24,7 +24,8 @@ from shared.texts.sentences import translate_message
 MAX_SAMPLES = 200
 MAX_NODES_IN_ALL_SAMPLES = 100_000
 """A large procedure gets fewer samples, because the check of an uploaded act has a time limit."""
-SAMPLE_DAYS_FROM_RECEIPT = (-30_000, -10_000, -4_000, -1_000, -100, 0)
+SAMPLE_DAYS_FROM_RECEIPT = (-30_000, -10_000, -4_000, -1_000, -100, 0, 100, 4_000)
+LATE_RECEIPT_DAYS = 4_000
 PARTS_THAT_FIT_ANY_DATE = tuple(Constant(Fraction(part)) for part in (2000, 1, 1))
 """A leap year, a long month and a first day."""
 
@@ -87,6 +88,11 @@ def _sort_questions(text: ProcedureLintInput) -> list[Question]:
     return [rule_set.questions[code] for code in sorter.static_order() if code in rule_set.questions]
 
 
+def _add_days(day: date, days: int) -> date:
+    """Stop at the calendar's ends, because an act may be in force until 9999-12-31."""
+    return date.fromordinal(min(max(day.toordinal() + days, 1), date.max.toordinal()))
+
+
 class _SampleApplication:
     """An application with one row in each table. Its answers and figures depend only on `numbers` and `seed`."""
 
@@ -95,7 +101,8 @@ class _SampleApplication:
         self._random = Random(seed)  # noqa: S311 - not a secret
         self._answers: dict[str, Value] = {}
         self._figures: dict[str, Fraction] = {}
-        received, calendar = text.act.in_force.since, text.edition.provider_calendar
+        in_force, calendar = text.act.in_force, text.edition.provider_calendar
+        received = self._random.choice((in_force.since, in_force.until or _add_days(in_force.since, LATE_RECEIPT_DAYS)))
         self._period = Period(received.replace(day=1), received)
         self._evaluator = Evaluator(text.procedure.rule_set, self._answers, received, calendar, self._choose_figure)
 
@@ -137,10 +144,14 @@ class _SampleApplication:
             case "yes-no":
                 return self._random.choice((True, False))
             case "date":
-                return self._evaluator.received + timedelta(days=self._random.choice(SAMPLE_DAYS_FROM_RECEIPT))
+                return self._choose_date(question.code)
             case "number":
                 return self._choose_number(question.code)
         return self._random.choice(sorted(question.type.options) or [""])
+
+    def _choose_date(self, code: str) -> date:
+        days, placed = self._random.choice(SAMPLE_DAYS_FROM_RECEIPT), self._fields.get(code)
+        return _add_days(self._evaluator.received, days if placed and not placed.field.past else min(days, 0))
 
     def _choose_number(self, code: str) -> Fraction:
         number = self._random.choice(self._numbers)

@@ -20,6 +20,7 @@ from tests.intake.regulations.lint.acts import built_in_procedures, with_changes
         ({"amount": "year_of(refused_work_on)"}, "needs refused_work_on"),
         ({"amount": "0 if refused_work else year_of(refused_work_on)"}, "needs refused_work_on"),
         ({"amount": "sum(household.income)", "when": "true"}, "needs income"),
+        ({"amount": "year_of(refused_work_on)", "when": "received > date(2030, 1, 1)"}, "needs refused_work_on"),
         ({"amount": "mci / (1 - 1)"}, "division by zero"),
         ({"until": "date(2026, 2, 29)"}, "does not exist"),
         ({"until": "date(year_of(received), 4, 31)"}, "does not exist"),
