@@ -60,7 +60,7 @@ REDIRECT_PATH_BY_COMMAND = {
     **dict.fromkeys(("exclude-application", "reinstate-application"), "/sittings/{id}/ranking"),
     **dict.fromkeys(("turn-away", "list-missing-documents"), "/incomplete/{id}"),
     "add-note": "/cases/{id}?part=messages#notes",
-    "write-inquiry": "/cases/{application}?part=papers",
+    **dict.fromkeys(("write-inquiry", "replace-contract-scan"), "/cases/{application}?part=papers"),
     "annul-registration": "/cases/{id}/register-again",
     "cancel-refusal": "/cases/{id}",
     "announce-call": "/acts/{act}",

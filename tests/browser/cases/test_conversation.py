@@ -8,7 +8,7 @@ from playwright.async_api import FilePayload, expect
 
 from reglament.demo.driver import ExampleCaseDriver
 from shared.documents.sample_scan import make_sample_scan_pdf
-from tests.browser.sample_pages import TICKED_AT_COUNTER, TYPED_AT_COUNTER
+from tests.browser.sample_pages import TICKED_AT_COUNTER, TYPED_AT_COUNTER, create_waiting_case
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.filing import INTAKE, NOTIFICATION, REGISTERED_AT
 from tests.journeys.installation import Installation
@@ -137,3 +137,15 @@ async def test_clerk_corrects_a_name_registers_again_after_a_wrong_iin_and_remov
     await page.submit({"reason": "Удостоверение соседа"}, "Убрать файл из дела")
     assert "Ошибочный файл убран" in page.read("#documents")
     assert (await page.http.get(scan)).status_code == 410
+
+
+async def test_clerk_replaces_the_scan_of_a_contract_in_force(installation: Installation, visitors: Visitors) -> None:
+    case = await create_waiting_case(installation, acts=12)
+    page = await visitors.open_plain("clerk", f"/cases/{case.application}?part=commands", "ru")
+    await page.follow("#mistakes [data-command=replace-contract-scan]")
+    right = make_sample_scan_pdf("the right contract")
+    await page.submit({"scan": ("contract.pdf", right)}, "Заменить скан договора")
+
+    [current], [earlier] = (page.select("#papers a", title) for title in ("Скан подписанного", "Заменённый скан"))
+    files = [await page.http.get(link.get("href")) for link in (current, earlier)]
+    assert [(file.status_code, file.content == right) for file in files] == [(200, True), (200, False)]
