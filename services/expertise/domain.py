@@ -3,7 +3,7 @@
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import datetime
-from uuid import UUID, uuid4
+from uuid import UUID
 
 from eventsourcing.domain import event
 
@@ -47,7 +47,7 @@ class ExpertExamination(Aggregate):
         scales: tuple[CriterionPointRange, ...]
         at: datetime
         salt: UUID | None = None
-        """Read for the events that have one. The salt is written with the first opinion."""
+        """A random part of the conclusion's text, as secret as the experts. Earlier releases stored none."""
 
     class ExpertsAssigned(Aggregate.Event):
         experts: tuple[UUID, ...]
@@ -71,7 +71,7 @@ class ExpertExamination(Aggregate):
         findings: ExpertFindings
         at: datetime
         salt: UUID | None = None
-        """A random part of the conclusion's text, as secret as the experts. It is set if the examination has none yet."""
+        """Set for an examination that was opened without one. An opinion changes the text to sign anyway."""
 
     class ConclusionSubmitted(Aggregate.Event):
         by: UUID
@@ -145,13 +145,13 @@ class ExpertExamination(Aggregate):
             raise ReplacementExpertNotEligible
         self._apply_expert_replaced(expert, replacement, reason, at)
 
-    def give_opinion(self, expert: UUID, findings: ExpertFindings, at: datetime) -> None:
+    def give_opinion(self, expert: UUID, findings: ExpertFindings, at: datetime, salt: UUID | None = None) -> None:
         """Record an expert's opinion. The expert can replace it until the conclusion is filed."""
         self._require_expert_without_conflict(expert)
         self._validate_findings(findings)
         if self.opinions.get(expert) != findings:
             self._require_conclusion_not_filed()
-            self._apply_opinion_given(expert, findings, at, None if self.salt else uuid4())
+            self._apply_opinion_given(expert, findings, at, None if self.salt else salt)
 
     def file_conclusion(
         self, by: UUID, findings: ExpertFindings, at: datetime, institute: dict[str, str] | None = None

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from datetime import datetime
 from typing import cast
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from services.expertise.access import API_PREFIX
 from services.expertise.commands import (
@@ -98,7 +98,8 @@ async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID
         work, acting, application, Role.INSTITUTE_EXPERT, command
     )
     await _require_uploaded_report(work, case, examination, acting.account, command.report)
-    examination.give_opinion(acting.account, _build_expert_findings(case, examination, command, command.report), at)
+    findings = _build_expert_findings(case, examination, command, command.report)
+    examination.give_opinion(acting.account, findings, at, salt=uuid4())
     await _drop_draft(work, examination, acting.account, "opinion")
     return _save_examination(work, examination)
 

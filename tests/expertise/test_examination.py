@@ -271,8 +271,13 @@ class TestConclusionText:
         examination.assign_experts((LAURA,), LAURA, NOW)
         examination.give_opinion(LAURA, build_findings("good"), NOW)
         findings_json = '{"points":{"feasibility":2,"novelty":4},"recommended":true,"words":"good"}'
-        examination.salt = None  # as when an earlier release took all opinions
         assert examination.build_conclusion_json(build_findings("good")) == (
             f'{{"application":"{APPLICATION}","conclusion":{findings_json},"corrects":null,'
             f'"materials":["{"a" * 64}"],"opinions":{{"{LAURA}":{findings_json}}},"reason":null}}'
         )
+
+    def test_examination_without_a_salt_keeps_that_of_its_next_opinion(self) -> None:
+        examination = build_examination_with_experts()
+        for number in (1, 2):
+            examination.give_opinion(LAURA, build_findings(f"draft {number}"), NOW, salt=UUID(int=number))
+        assert json.loads(examination.build_conclusion_json(build_findings()))["salt"] == str(UUID(int=1))
