@@ -8,6 +8,7 @@ import pytest
 from shared.case.obligations.grant import get_earlier_obligations
 from tests.simulation.ending import Ending
 from tests.simulation.inspection import verify_installation
+from tests.simulation.invariants import audit
 from tests.simulation.moves import Move
 from tests.simulation.office import COMMISSION, INTAKE, Office
 from tests.simulation.paid_grant import PAID_BENEFIT, PAID_CONTRACT, PAID_INNOVATION, Grant
@@ -204,3 +205,15 @@ async def test_erasure_blanks_what_a_successor_inherited(office: Office) -> None
     assert get_earlier_obligations(await world.load(world.cases["A2"])).taken_back
     await grant.erase()
     assert not get_earlier_obligations(await world.load(world.cases["A2"])).taken_back
+
+
+async def test_voluntary_return_waits_until_a_successors_decision_is_final(office: Office) -> None:
+    grant = await Grant.start(office, PAID_BENEFIT)
+    await grant.win_complaint()
+    await grant.do("file-report", "expertise A2")
+    await grant.do("grant-service", "commission A2")
+    assert not await grant.attempt("record-voluntary-return", "benefit A2", sum="100")
+
+    await grant.do("notify", "notification A2")
+    await grant.do("record-voluntary-return", "benefit A2", sum="100")
+    await audit(grant.player)

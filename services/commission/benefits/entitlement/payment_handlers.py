@@ -109,6 +109,8 @@ async def record_repayment(
             is_own_grant = not (entitlement.replaced_by or entitlement.share)
             kept = (await load_chain(work, case, entitlement)).kept_sum if is_own_grant else Decimal(0)
             require_may_give_back(case, command.sum, kept, sum((one.overpaid_amount for one in chain), Decimal(0)))
+            if not case.progress.ended:  # A correction of the decision would annul the benefit that holds the return.
+                raise ApplicantNotNotifiedYet
         entitlement.record_repayment(
             command.sum, acting.account, work.now, on, reference, is_voluntary=command.voluntary
         )

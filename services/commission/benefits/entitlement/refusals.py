@@ -124,7 +124,7 @@ class NoPaymentDue(Refused, code="nothing-due"):
 
 
 class ApplicantNotNotifiedYet(Refused, code="not-told-yet"):
-    """The benefit cannot be paid until this service has learnt that the applicant was notified of the decision."""
+    """No money of a benefit moves until this service has learnt that the applicant was notified of the decision."""
 
     default_retry_after = 1
 
