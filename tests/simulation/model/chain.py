@@ -351,11 +351,24 @@ class Chain:
 
         settle(refunded & (kept - forgiven), rest)
         for case, repaid in self.repaid_by_case.items():
-            own = sum((payment.kept for (payer, _), payment in self.payments.items() if payer == case), Counter())
-            settle(own & (kept - forgiven), repaid)
+            settle(self._sum_sent_by(case) & (kept - forgiven), repaid)
         settle(kept - forgiven, rest)
         settle(kept, rest)
         return kept
+
+    def _sum_sent_by(self, case: str) -> Counter[date]:
+        return sum((payment.kept for (payer, _), payment in self.payments.items() if payer == case), Counter())
+
+    def recover(self, total: Decimal) -> None:
+        """What is withheld counts as a repayment in the cases that owe it, oldest first."""
+        claimed, rest = self._find_kept() - self.forgiven, total
+        self.give_back(total)
+        self.offset -= total
+        for decision in self.decisions[:-1]:
+            own = take_latest(self._sum_sent_by(decision.case) & claimed, rest)
+            self.repaid_by_case[decision.case] += own.total()
+            claimed -= own
+            rest -= own.total()
 
     def give_back(self, total: Decimal) -> None:
         claimed = self._find_kept() - self.forgiven

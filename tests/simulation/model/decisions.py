@@ -218,6 +218,7 @@ class Decider:
                 raise Objection("another grant covers an added member")
             decision.left_out.discard(month)
             if not is_refused and self.is_taken(decision, month):
+                self._calculate_month(decision, month)  # The formula must not fail, because the month may become free.
                 decision.left_out.add(month)
             if is_refused or month in decision.left_out:
                 decision.sums.pop(month, None)

@@ -419,8 +419,7 @@ class Ledger:
         waiting = sum((debtor.debt_behind_raise for debtor in debtors), ZERO)
         for debtor in debtors:
             if part := take(months - withheld, debtor.owed):
-                debtor.give_back(part.total())
-                debtor.offset -= part.total()
+                debtor.recover(part.total())
                 withheld += part
         chain.offset += withheld.total()
         chain.payments["withheld", len(chain.payments)] = Payment(today, withheld)
