@@ -729,7 +729,7 @@ class BenefitBalance(TypedDict):
 
 @final
 class ReviewCauseResponse(TypedDict):
-    kind: Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on", "refusal-outdated", "member-covered-elsewhere", "month-freed", "list-outdated"]
+    kind: Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on", "refusal-outdated", "refusal-not-calculated", "member-covered-elsewhere", "month-freed", "list-outdated"]
     since: str
     text: str
 
@@ -853,7 +853,7 @@ class BenefitReviewListItem(TypedDict):
     provider: str
     number: str
     name: str | None
-    kinds: list[Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on", "refusal-outdated", "member-covered-elsewhere", "month-freed", "list-outdated"]]
+    kinds: list[Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on", "refusal-outdated", "refusal-not-calculated", "member-covered-elsewhere", "month-freed", "list-outdated"]]
 
 
 @final

@@ -106,6 +106,7 @@ review-cause-member-reported: {kk: "Отбасы мүшесі туралы мә�
 review-cause-report-withdrawn: {kk: "Отбасы мүшесі туралы мән-жай алынып тасталды", ru: "Обстоятельство о члене семьи снято", en: "A family member's circumstance was lifted"}
 refusal-review: {kk: "Осы бас тартуды қайта қараңыз", ru: "Пересмотрите этот отказ", en: "Review this refusal"}
 review-cause-refusal-outdated: {kk: "Бас тартудан кейін көрсеткіш өзгерді", ru: "После отказа изменился показатель", en: "A figure has changed since the refusal"}
+review-cause-refusal-not-calculated: {kk: "Есеп бас тартуды растамайды", ru: "Расчёт не подтверждает отказ", en: "The calculation does not support the refusal"}
 review-cause-member-covered-elsewhere: {kk: "Ай отбасының бір мүшесінсіз төлене алады", ru: "Месяц можно оплатить без одного из членов семьи", en: "A month can be paid without one of the members"}
 review-cause-month-freed: {kk: "Төленбеген ай босады", ru: "Неоплаченный месяц освободился", en: "A month that was left out is free"}
 review-cause-list-outdated: {kk: "Тізім тағайындалған соң АЕК өзгерді", ru: "После назначения по списку изменился МРП", en: "The MCI has changed since the list was granted"}

@@ -15,6 +15,10 @@ refusal-outdated:
   kk: "«{figure}» көрсеткіші қазір {new:money} теңге, ал бас тарту кезінде {old:money} теңге алынған. Жаңа мәнмен есеп бас тартуға әкелмейді. Басшы бас тартудың күшін шағымсыз жоя алады, сонда өтініш жаңа істе қайта қаралады."
   ru: "Показатель «{figure}» теперь равен {new:money} тенге, а при отказе взято {old:money} тенге. С новым значением расчёт не ведёт к отказу. Руководитель может отменить отказ без жалобы, и заявление рассмотрят заново в новом деле."
   en: "The figure “{figure}” is now {new:money} tenge, but the refusal used {old:money} tenge. With the new value, the calculation does not lead to a refusal. The head can cancel the refusal without a complaint, and the application is then decided again in a new case."
+refusal-not-calculated:
+  kk: "Бас тарту кезінде есеп нәтиже бермеген. Қазіргі көрсеткіштермен ол бас тартуға әкелмейді. Басшы бас тартудың күшін шағымсыз жоя алады, сонда өтініш жаңа істе қайта қаралады."
+  ru: "При отказе расчёт не дал результата. С нынешними показателями он не ведёт к отказу. Руководитель может отменить отказ без жалобы, и заявление рассмотрят заново в новом деле."
+  en: "The calculation had no result at the refusal. With today's figures, it does not lead to a refusal. The head can cancel the refusal without a complaint, and the application is then decided again in a new case."
 recalculation-not-repeated:
   kk: "Күші жойылған шешім қайта есептелген еді, ал жаңа шешімде бұл өзгерістер жоқ ({changes}): {months}."
   ru: "По отменённому решению был перерасчёт, а в новом решении этих изменений нет ({changes}): {months}."

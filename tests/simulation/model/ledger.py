@@ -117,7 +117,8 @@ class Ledger:
     def list_causes_for_review(self, chain: Chain) -> set[str]:
         decider = self.build_decider(chain)
         causes = set()
-        if chain.refused_family and not decider.is_above_line(chain.refused_family, chain.received):
+        has_line = law.get_quarter(chain.received) in self.lines
+        if chain.refused_family and has_line and not decider.is_above_line(chain.refused_family, chain.received):
             causes.add(f"the refusal would not stand at {law.find_poverty_line(self.lines, chain.received)}")
         if chain.list_mci not in (None, decider.mci_by_year[law.LIST_YEAR]):
             causes.add(f"the list's MCI is now {decider.mci_by_year[law.LIST_YEAR]}")
@@ -244,8 +245,9 @@ class Ledger:
         self.withdraw(fact)
         if fact.body.get("ground") == law.INCOME_GROUND and not fact.body.get("departure"):
             chain = self.get_chain(fact)
-            if application.family.is_complete and self.build_decider(chain).is_above_line(
-                application.family, chain.received
+            is_unchecked = law.get_quarter(chain.received) not in self.lines
+            if application.family.is_complete and (
+                is_unchecked or self.build_decider(chain).is_above_line(application.family, chain.received)
             ):
                 chain.refused_family = application.family
 

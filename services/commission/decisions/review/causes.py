@@ -15,6 +15,7 @@ CauseKind = Literal[
     "recalculation-not-repeated",
     "answer-not-carried-on",
     "refusal-outdated",
+    "refusal-not-calculated",
     "member-covered-elsewhere",
     "month-freed",
     "list-outdated",

@@ -84,7 +84,7 @@ async def project_review(work: UnitOfWork, subject: str) -> ReviewRow | None:
     cancellations = (find_decision_cancelled_event(link.case) for link in (await load_chain(work, case)).links)
     if refusal:
         office = case.registered.provider
-        figure_days = [figure.day for figure in refusal.figures]
+        figure_days = [figure.day for figure in refusal.figures] or [date.max]  # A failed calculation names none.
     else:
         office = case.get_step_office(case.get_current_step(OFFICIAL_DECISION_STEP_KIND))
         first_day = get_benefit_occasion_date(case) if case.procedure.people else get_day_of_decision(case)

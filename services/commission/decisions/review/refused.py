@@ -15,7 +15,10 @@ from shared.procedure.calculator import Calculator
 
 
 def find_calculation_behind_refusal(case: Case) -> Calculation | None:
-    """Return the calculation that the case's refusal followed, if it used a figure. A body's is in its announcement."""
+    """Return the calculation that the case's refusal followed, if it used a figure. A body's is in its announcement.
+
+    A calculation that failed may have lacked a figure, so it counts if the refusal's ground has a condition.
+    """
     if case.is_erased or not case.procedure.is_calculated or (decision := find_last_decision(case)) is None:
         return None
     if not (decision.step and decision.step.outcome == "refused"):
@@ -27,6 +30,10 @@ def find_calculation_behind_refusal(case: Case) -> Calculation | None:
             used = hearing.intent.calculation
         case _:
             return None
+    if used and _has_failed(used):
+        has_condition = any(one.code == refusal.ground and one.when for one in case.procedure.refusal_grounds)
+        is_deliberate = isinstance(refusal, ApplicationDetermined) and refusal.departure
+        return used if has_condition and not is_deliberate else None
     if not (used and used.figures and _gives_nothing(case, used)):
         return None
     return used if not used.grounds or refusal.ground in used.grounds else None
@@ -38,7 +45,8 @@ async def find_causes_of_refusal(work: UnitOfWork, case: Case, used: Calculation
     if not (ended and ended.outcome == "refused") or find_decision_cancelled_event(case):
         return []
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
-    if not (changed := find_changed_figures(used, entered)):
+    changed = find_changed_figures(used, entered)
+    if not (changed or _has_failed(used)):
         return []
     try:
         advice = calculate_grant(Calculator(case.edition, used.answers, used.received, used.decided, entered))
@@ -47,8 +55,17 @@ async def find_causes_of_refusal(work: UnitOfWork, case: Case, used: Calculation
     if _gives_nothing(case, advice):
         return []
     months = [used.received.replace(day=1)]
+    if _has_failed(used):
+        values = " ".join(
+            sorted({f"{figure.code} {figure.tenge}" for figure in advice.figures if figure.day <= used.decided})
+        )
+        return [Cause("refusal-not-calculated", values, {months[0]: {}})] if advice.outcome == "grant" else []
     causes = (build_figure_cause("refusal-outdated", figure, tenge, months) for figure, tenge in changed.items())
     return list({cause.key: cause for cause in causes}.values())
+
+
+def _has_failed(calculation: Calculation) -> bool:
+    return calculation.outcome == "incomplete" and not calculation.missing
 
 
 def _gives_nothing(case: Case, calculation: Calculation) -> bool:
