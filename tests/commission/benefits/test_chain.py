@@ -5,6 +5,7 @@ The district's applications arrive on 11 April 2016 and are first decided on the
 
 from collections.abc import Callable
 from datetime import UTC, date, datetime
+from decimal import Decimal
 from functools import partial
 from typing import Any
 from uuid import UUID, uuid4
@@ -502,6 +503,17 @@ class TestCorrectedDecision:
         await correct_to_refusal(district, chain[1])
         reinstated = await get_entitlement(district, chain[0])
         assert (reinstated["account"], reinstated["due"]) == (IBAN, "100.00")
+
+    async def test_demand_that_arrived_late_outlives_the_correction(
+        self, district: District, chain: tuple[UUID, UUID]
+    ) -> None:
+        work = await district.office.node.begin_unit_of_work()
+        _, newest = await load_entitlement_with_case(work, chain[1])
+        async with save_entitlement_and_budget_on_exit(work, newest):
+            newest.forfeit(uuid4(), Decimal(30), HEAD, work.now)
+        await work.commit()
+        await correct_to_refusal(district, chain[1])
+        assert await district.get_reserved_and_owed() == ("870.00", "0.00")  # April to December, less the demand
 
     async def test_corrected_grant_publishes_its_own_standing(self, district: District) -> None:
         await district.publish_edition(False, what=BENEFITS, once_a_year=None, notifies=True)

@@ -115,6 +115,10 @@ async def annul_entitlement_and_restore_earlier_one(
     """
     async with save_entitlement_and_budget_on_exit(work, entitlement):
         (await load_chain(work, case, entitlement)).bring_up_to_date(earlier_case, earlier, work)
+        for demand, amount in entitlement.forfeits.items():
+            if demand not in earlier.forfeits:  # It reached this service after the successor's decision.
+                assert work.actor.account, "only an official corrects a decision"
+                earlier.forfeit(demand, amount, work.actor.account, work.now)
         entitlement.annul_grant()
         earlier.reinstate(work.now)
     if earlier.due_sum_by_month:
