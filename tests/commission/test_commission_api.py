@@ -652,7 +652,8 @@ class TestContract:
 
         assert [await download(applicant, **query) for query in ({}, {"file": 2}, {"replaced": 1})] == [right, 404, 404]
         assert [await download(HEAD, replaced=number, file=2) for number in (1, 2)] == [extra, 404]
-        assert await download(AGENCY, replaced=1) == 404
+        office.grants[applicant] = (AccountRoleGrant(role=Role.HEAD, provider=PROVIDER),)
+        assert [await download(reader, replaced=1) for reader in (AGENCY, applicant)] == [404, 404]
         assert [scan["by"] for scan in (await office.get_json(HEAD, path))["replaced_scans"]] == [str(CLERK)]
         await office.store.pool.execute("delete from documents where digest = $1", hashlib.sha256(right).hexdigest())
         assert f"contract:{application}" in {
