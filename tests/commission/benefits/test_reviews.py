@@ -27,6 +27,7 @@ from tests.support.waiting import eventually
 COLUMNS = [{"code": "income", "type": "tenge", **NAMED}, {"code": "home", "type": "yes-no", **NAMED}]
 FIELDS = [{"code": "household", "type": "rows", "fields": COLUMNS, **NAMED}]
 SHORTFALL = "count(household.home) * poverty_line - sum(household.income) / 3"
+FAILING = "1 / (poverty_line - 40000)"
 BENEFITS = [
     {"code": "help", "amount": SHORTFALL, "family": True, "indexed": True, "times": 3, **MONTHLY},
     {"code": "fixed", "mci": "10", **TITLE},
@@ -330,6 +331,27 @@ async def test_refusal_is_reviewed_while_a_corrected_figure_would_grant(district
     assert await list_causes(district) == []
     assert await grant(district, successor, "help") is None
     assert await get_thousands(district, successor) == [3, 3, 3]
+
+
+@pytest.mark.parametrize(
+    ("when", "ground", "members", "is_reviewed"),
+    [(f"{FAILING} < 0", "rich", None, True), (f"{FAILING} < 0", "forged", 2, False), (None, "rich", 2, True)],
+    ids=["ground-ruled-out-while-answers-are-missing", "other-ground", "no-ground-is-calculated"],
+)
+async def test_refusal_without_a_result_is_reviewed_once_there_is_one(
+    district, when, ground, members, is_reviewed
+) -> None:
+    grounds = [{"code": "rich", "when": when, **TITLE}, {"code": "forged", **TITLE}]
+    benefits = [BENEFITS[0] | {"amount": f"{FAILING} * 3000 + {SHORTFALL}"}]
+    await district.publish_edition(
+        False, notifies=True, what=benefits, fields=FIELDS, grounds=grounds, once_a_year=None
+    )
+    family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(members) if members else {})
+    await district.office.post_ok(HEAD, f"/determinations/{family}/refusal", ground=ground, reasons="-")
+    await district.office.notify_applicant(family, "refused")
+    assert await list_causes(district) == []
+    await enter_figure(district, "43000.00")
+    assert await list_causes(district) == (["refusal-not-calculated"] if is_reviewed else [])
 
 
 async def test_review_opens_again_when_a_lower_figure_is_quashed(district: District) -> None:

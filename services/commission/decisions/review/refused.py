@@ -17,7 +17,7 @@ from shared.procedure.calculator import Calculator
 def find_calculation_behind_refusal(case: Case) -> Calculation | None:
     """Return the calculation that the case's refusal followed, if it used a figure. A body's is in its announcement.
 
-    A calculation that failed may have lacked a figure, so it counts if the refusal's ground has a condition.
+    A calculation that failed may have lacked a figure, so it counts too, unless the refusal did not depend on it.
     """
     if case.is_erased or not case.procedure.is_calculated or (decision := find_last_decision(case)) is None:
         return None
@@ -31,9 +31,9 @@ def find_calculation_behind_refusal(case: Case) -> Calculation | None:
         case _:
             return None
     if used and _has_failed(used):
-        has_condition = any(one.code == refusal.ground and one.when for one in case.procedure.refusal_grounds)
+        calculated = {ground.code for ground in case.procedure.refusal_grounds if ground.when}
         is_deliberate = isinstance(refusal, ApplicationDetermined) and refusal.departure
-        return used if has_condition and not is_deliberate else None
+        return used if (refusal.ground in calculated or not calculated) and not is_deliberate else None
     if not (used and used.figures and _gives_nothing(case, used)):
         return None
     return used if not used.grounds or refusal.ground in used.grounds else None
@@ -56,12 +56,16 @@ async def find_causes_of_refusal(work: UnitOfWork, case: Case, used: Calculation
         return []
     months = [used.received.replace(day=1)]
     if _has_failed(used):
-        values = " ".join(
-            sorted({f"{figure.code} {figure.tenge}" for figure in advice.figures if figure.day <= used.decided})
-        )
-        return [Cause("refusal-not-calculated", values, {months[0]: {}})] if advice.outcome == "grant" else []
+        figures = {f"{figure.code} {figure.tenge}" for figure in advice.figures if figure.day <= used.decided}
+        cause = Cause("refusal-not-calculated", " ".join(sorted(figures)), {months[0]: {}})
+        return [cause] if advice.outcome == "grant" or _is_ground_ruled_out(case, advice) else []
     causes = (build_figure_cause("refusal-outdated", figure, tenge, months) for figure, tenge in changed.items())
     return list({cause.key: cause for cause in causes}.values())
+
+
+def _is_ground_ruled_out(case: Case, advice: Calculation) -> bool:
+    decision = find_last_decision(case)
+    return decision is not None and dict(decision.body)["ground"] in advice.excluded_grounds
 
 
 def _has_failed(calculation: Calculation) -> bool:
