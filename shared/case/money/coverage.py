@@ -56,7 +56,7 @@ class CaseGrant(NamedTuple):
 
 
 def build_coverage(chain: Sequence[CaseGrant], standing: Standing, year: int, *, is_spared: bool = False) -> Coverage:
-    """Return the coverage of the newest grant of a chain. A one-time sum `is_spared` if its stops do not claim it back."""
+    """Return the coverage of the newest grant of a chain. A one-time sum `is_spared` if any of it is not claimed back."""
     case, gives, _ = chain[-1]
     definition = get_benefit_definition(case.procedure, gives)
     if definition.once_for and standing.is_revoked and not gives.every:  # The values may have been somebody else's.

@@ -65,6 +65,22 @@ async def test_claimed_sum_of_an_earlier_month_holds_the_year_until_it_is_repaid
     assert await grant(district, anew, "once", count="1000") is None
 
 
+@pytest.mark.parametrize("is_replaced", [False, True])
+@pytest.mark.parametrize(("given_back", "refusal"), [("300", "given-already"), ("1000", None)])
+async def test_spared_sum_holds_the_year_while_any_of_it_is_kept(district, is_replaced, given_back, refusal) -> None:
+    application = await district.create_grant(0, "once", count="1000")
+    await district.issue_pay_list()
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{application}/returns", sum=given_back, voluntary=True)
+    if is_replaced:
+        application = await replace_grant(district, application, "once", count="1000")
+    await district.office.post_ok(
+        EXECUTOR, f"/entitlements/{application}/stop", ground="moved-away", since="2016-04-20"
+    )
+    district.set_date(5, 20)
+    anew = await district.create_application(0, received_at=district.office.clock.at)
+    assert await grant(district, anew, "once", count="1000") == refusal
+
+
 async def test_returned_payment_of_the_old_decision_is_paid_once_by_the_successor(district: District) -> None:
     office, treasury = district.office, Treasury(district.office, (f"{district.code}-first/help",))
     await district.set_budget("432500.00")

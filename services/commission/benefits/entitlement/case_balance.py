@@ -103,6 +103,10 @@ class CaseBalance:
     def stopped_within_grant(self) -> dict[date, Decimal]:
         return deduct(self.stopped, self.beyond_grant)
 
+    @property
+    def rightly_paid(self) -> dict[date, Decimal]:
+        return deduct(self.paid, add(self.beyond_grant, self.stopped_within_grant))
+
     @cached_property
     def excess(self) -> dict[date, Decimal]:
         """A refund counts, so that it uses up the repayment that it gives back."""

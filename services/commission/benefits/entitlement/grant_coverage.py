@@ -38,9 +38,7 @@ async def load_coverage(
     if entitlement.annulled or entitlement.replaced_by or entitlement.share or case.is_erased:
         return Coverage()
     chain = [entitlement, *[earlier async for _, earlier in iter_earlier_entitlements(work, case)]]
-    is_spared = not entitlement.gives.every and any(
-        not one.is_payment_claimed_back(payment.ordinal) for one in chain for payment in one.unreturned_payments
-    )
+    is_spared = not entitlement.gives.every and any(one.balance.rightly_paid for one in chain)
     grants = await load_grants(work, case, entitlement, pending)
     year = pending.year if pending else get_year_of_grant(case)
     standing = entitlement.payment_status
