@@ -201,7 +201,15 @@ class Chain:
 
     def was_paid_in_full_by(self, day: date) -> bool:
         sent = sum((payment.kept for payment in self.payments.values() if payment.day <= day), Counter())
-        return ONCE in self.granted and sent.total() - sent[REFUND] >= self.granted.total() - self.forfeits.total()
+        given_back = sum(self._sum_given_back_of_money_sent_by(decision.case, day) for decision in self.decisions)
+        kept = sent.total() - sent[REFUND] - given_back
+        return ONCE in self.granted and kept >= self.granted.total() - self.forfeits.total()
+
+    def _sum_given_back_of_money_sent_by(self, case: str, day: date) -> Decimal:
+        """A voluntary return comes first out of what its case sent later."""
+        given_back = sum((total for key, total in self.forfeits.items() if key.startswith(f"{case} ")), ZERO)
+        later = sum(one.kept.total() for (payer, _), one in self.payments.items() if payer == case and one.day > day)
+        return max(given_back - later, ZERO)
 
     def is_claimed_by(self, stop: Stop) -> bool:
         """Once a whole one-time sum is paid, a ground from a later month no longer claims it."""
