@@ -4,6 +4,7 @@ from uuid import UUID
 
 import pytest
 
+from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from tests.commission.confirmations import get_waiting_paths, set_policy
 from tests.commission.debts import (
     pay_april,
@@ -105,6 +106,37 @@ async def test_write_off_outlives_a_successors_mistaken_decision(district: Distr
     path = f"/determinations/{successor}/corrections/grant"
     await district.office.post_ok(HEAD, path, what="once", count="1200", correction="-")
     assert await read_totals(district) == {"committed": 2000, "sent": 2000, "written_off": 800}
+
+
+async def test_voluntary_return_keeps_no_write_off_alive(district: District) -> None:
+    application = await pay_april(district)
+    assert await post(district, application, "returns", sum="100", voluntary=True) is None
+    await stop_from(district, application, 4)
+    assert await post(district, application, "write-offs", reason="-") is None
+    assert await post(district, application, "resumption", ground="moved-away", reason="-") is None
+    await set_rate(district, application, 400)
+    assert (await read_totals(district))["owed"] == 200
+
+
+@pytest.mark.parametrize("is_replaced", [False, True])
+async def test_voluntary_return_settles_no_later_debt(district: District, is_replaced: bool) -> None:
+    """The return lowers April. The stop claims all of June's 600, so that is what the write-off forgives."""
+    first = await pay_april(district)
+    newest = await replace_grant(district, first, "quarter") if is_replaced else first
+    await pay_until_june(district)
+    assert await post(district, newest, "returns", sum="100", voluntary=True) is None
+    await stop_from(district, newest, 6)
+    assert [month.get("owed") for month in await read_months(district, newest)] == [None, None, 600]
+    assert await post(district, newest, "write-offs", reason="-") is None
+    assert await post(district, newest, "returns/undone", reason="-") is None
+    assert await read_totals(district) == {"committed": 1800, "sent": 1800, "written_off": 600}
+
+
+async def test_voluntary_return_does_not_claim_its_payment_back(district: District) -> None:
+    application = await pay_april(district)
+    assert await post(district, application, "returns", sum="100", voluntary=True) is None
+    _, entitlement = await load_entitlement_with_case(await district.office.node.begin_unit_of_work(), application)
+    assert not entitlement.is_payment_claimed_back(1)
 
 
 async def test_refund_keeps_no_write_off_alive(district: District) -> None:

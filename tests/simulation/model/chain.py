@@ -207,9 +207,8 @@ class Chain:
 
     def _sum_given_back_of_money_sent_by(self, case: str, day: date) -> Decimal:
         """A voluntary return comes first out of what its case sent later."""
-        given_back = sum((total for key, total in self.forfeits.items() if key.startswith(f"{case} ")), ZERO)
         later = sum(one.kept.total() for (payer, _), one in self.payments.items() if payer == case and one.day > day)
-        return max(given_back - later, ZERO)
+        return max(self._sum_voluntary_returns(case) - later, ZERO)
 
     def is_claimed_by(self, stop: Stop) -> bool:
         """Once a whole one-time sum is paid, a ground from a later month no longer claims it."""
@@ -285,7 +284,18 @@ class Chain:
 
     @property
     def forgivable(self) -> Counter[date]:
-        return self.excess if self.is_refund_forgiven else self._find_gaps()[1]
+        return (self.excess if self.is_refund_forgiven else self._find_gaps()[1]) - self.given_up
+
+    @property
+    def given_up(self) -> Counter[date]:
+        """What was returned voluntarily and not refunded comes off the earliest slots, and was never a debt."""
+        voluntary = sum((total for key, total in self.forfeits.items() if key not in self.demands), ZERO)
+        if (kept_back := min(voluntary, self.repaid - self.sent[REFUND])) <= 0:
+            return Counter()
+        return take(dict(sorted(replace(self, stops=set())._find_gaps()[1].items())), kept_back)
+
+    def _sum_voluntary_returns(self, case: str) -> Decimal:
+        return sum((total for key, total in self.forfeits.items() if key.startswith(f"{case} ")), ZERO)
 
     @property
     def forgiven(self) -> Counter[date]:
@@ -357,9 +367,9 @@ class Chain:
             kept -= settled
             rest -= settled.total()
 
-        settle(refunded & (kept - forgiven), rest)
+        settle((refunded + self.given_up) & (kept - forgiven), rest)
         for case, repaid in self.repaid_by_case.items():
-            settle(self._sum_sent_by(case) & (kept - forgiven), repaid)
+            settle(self._sum_sent_by(case) & (kept - forgiven), repaid - self._sum_voluntary_returns(case))
         settle(kept - forgiven, rest)
         settle(kept, rest)
         return kept

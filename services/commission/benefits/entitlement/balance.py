@@ -86,6 +86,7 @@ class EntitlementBalance:
             unclaimed=self.unclaimed_sums,
             credited=self.credited_sums,
             forfeited=sum(self.forfeits.values(), ZERO),
+            voluntary=sum((repayment.sum for repayment in self.voluntary_repayments), ZERO),
             share=self.chain_share,
         )
 
@@ -142,9 +143,10 @@ class EntitlementBalance:
     def is_payment_claimed_back(self, ordinal: int) -> bool:
         """Return whether any part of a payment is for a stopped month, or has taken its month beyond the granted sum."""
         balance = self.balance
+        overpaid = deduct(balance.beyond_grant, balance.given_up)
         latest = {part.month: part for part in self.unreturned_payments if part.sum > part.refund}
         return any(
-            self._is_stopped(part, self.stops) or (part.month in balance.beyond_grant and part == latest[part.month])
+            self._is_stopped(part, self.stops) or (part.month in overpaid and part == latest[part.month])
             if part.sum > part.refund
             else part.month in balance.owed
             for part in self.list_unreturned_monthly_parts_of_payment(ordinal)
@@ -292,7 +294,6 @@ class EntitlementBalance:
     def payment_status(self) -> Standing:
         ground = self.stop_in_force.ground if self.stop_in_force else None
         balance = self.balance
-        given_back = sum(repayment.sum for repayment in self.voluntary_repayments)
         return Standing(
             due=tuple(balance.due),
             sums=tuple(f"{amount:.2f}" for amount in balance.due.values()),
@@ -305,7 +306,7 @@ class EntitlementBalance:
             since=self.benefit_stopped_since,
             is_revoked=self.revocation_stop is not None,
             kept=self.kept_months,
-            given_back=f"{given_back:.2f}" if given_back else None,
+            given_back=f"{balance.voluntary:.2f}" if balance.voluntary else None,
         )
 
     def list_spared_payments(

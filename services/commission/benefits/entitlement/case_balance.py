@@ -27,12 +27,14 @@ class ChainShare(NamedTuple):
     - `allowance`: how much more, or less, than its own sum a later decision lets each month keep.
     - `repaid_elsewhere`: repayments that count here although another case recorded them. There it is negative.
     - `forgiven_elsewhere`: what other cases wrote off for each month and no longer need themselves.
+    - `voluntary_elsewhere`: how much more, or less, than the case's own voluntary returns counts here.
     """
 
     earlier: MonthlySums = NO_SUMS
     allowance: MonthlySums = NO_SUMS
     repaid_elsewhere: Decimal = ZERO
     forgiven_elsewhere: MonthlySums = NO_SUMS
+    voluntary_elsewhere: Decimal = ZERO
 
 
 @dataclass(frozen=True)
@@ -44,6 +46,7 @@ class CaseBalance:
     - `paid`: what was withheld, or was sent and has not come back. `refunded` is not part of it.
     - `stopped`: the part of `paid` that a stop claims back.
     - `repaid`: what the recipient gave back, and `recovered`: what was withheld for this case's debt.
+    - `voluntary`: the part of `repaid` that was not owed.
     - `write_offs`: the most that is forgiven of each month's excess. `unclaimed` acts alike, but was never claimed.
     - `is_refund_forgiven`: a debt was written off while a refund was owed, because its repayment had been cancelled.
     - `forfeited`: what demands and voluntary returns have taken from the grant.
@@ -66,6 +69,7 @@ class CaseBalance:
     is_refund_forgiven: bool = False
     credited: MonthlySums = field(default_factory=dict)
     forfeited: Decimal = ZERO
+    voluntary: Decimal = ZERO
     share: ChainShare = field(default_factory=ChainShare)
 
     def select_running(self, sums: MonthlySums) -> dict[date, Decimal]:
@@ -117,8 +121,15 @@ class CaseBalance:
         return self.repaid + self.recovered + self.share.repaid_elsewhere
 
     @cached_property
+    def given_up(self) -> dict[date, Decimal]:
+        """The excess that voluntary returns have caused and settled, unless they were refunded. It was never a debt."""
+        if not (voluntary := self.voluntary + self.share.voluntary_elsewhere):
+            return {}
+        return take(self.beyond_grant, min(voluntary, self.given_back - total(self.refunded)))
+
+    @cached_property
     def forgivable(self) -> dict[date, Decimal]:
-        return self.excess if self.is_refund_forgiven else deduct(self.excess, self.refunded)
+        return deduct(self.excess, self.given_up if self.is_refund_forgiven else add(self.given_up, self.refunded))
 
     @cached_property
     def forgiven(self) -> dict[date, Decimal]:
@@ -132,7 +143,9 @@ class CaseBalance:
     def settled(self) -> dict[date, Decimal]:
         """The part of the excess that was given back. What is forgiven comes last."""
         settled: dict[date, Decimal] = {}
-        for sums in (cap(self.refunded, self.claimed), self.claimed, self.excess) if self.given_back else ():
+        if not self.given_back:
+            return settled
+        for sums in (cap(add(self.refunded, self.given_up), self.claimed), self.claimed, self.excess):
             settled = add(settled, take(deduct(sums, settled), self.given_back - total(settled), latest_first=True))
         return settled
 
@@ -174,7 +187,9 @@ class CaseBalance:
 
     @property
     def repaid_beyond_grant(self) -> dict[date, Decimal]:
-        return take(self.beyond_grant, self.repaid - total(self.refunded), latest_first=True)
+        repaid = self.repaid - total(self.refunded)
+        given_up = take(self.given_up, repaid)
+        return add(given_up, take(deduct(self.beyond_grant, given_up), repaid - total(given_up), latest_first=True))
 
     @cached_property
     def repaid_within_grant(self) -> dict[date, Decimal]:

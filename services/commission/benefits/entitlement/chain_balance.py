@@ -22,7 +22,7 @@ def balance_chain(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
         balanced.append(_allow_what_is_kept(placed.case, earlier, placed.kept))
         earlier = add(earlier, deduct(placed.counted, balanced[-1].repaid_within_grant))
     balanced.append(replace(newest.case, share=ChainShare(earlier), is_replaced=False))
-    return _pool_repayments(_settle_refunds(_pool_write_offs(balanced)))
+    return _pool_repayments(_settle_refunds(_pool_write_offs(_pool_voluntary_returns(balanced))))
 
 
 def balance_with_sums(cases: Sequence[CaseBalance], granted: MonthlySums) -> list[CaseBalance]:
@@ -137,6 +137,25 @@ def _allow_what_is_kept(case: CaseBalance, earlier: MonthlySums, kept: MonthlySu
         if alone.beyond_grant.get(month) != beyond_grant.get(month)
     }
     return replace(alone, share=ChainShare(earlier, allowance))
+
+
+def _pool_voluntary_returns(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
+    """A voluntary return lowers the earliest months, so it counts in the cases that paid them."""
+    if len(cases) == 1 or not any(case.voluntary for case in cases):  # A lone case stores no share.
+        return list(cases)
+    unrefunded = sum((case.given_back - total(case.refunded) for case in cases), ZERO)
+    voluntary = min(sum((case.voluntary for case in cases), ZERO), unrefunded)
+    months = take(add(*(case.beyond_grant for case in cases)), voluntary)
+    uncovered = total(months)
+    pooled = []
+    for case in reversed(cases):
+        needed, supplied = cap(case.beyond_grant, months), min(case.voluntary, uncovered)
+        months, uncovered = deduct(months, needed), uncovered - supplied
+        share = case.share._replace(
+            repaid_elsewhere=total(needed) - supplied, voluntary_elsewhere=total(needed) - case.voluntary
+        )
+        pooled.append(replace(case, share=share))
+    return pooled[::-1]
 
 
 def _pool_write_offs(cases: Sequence[CaseBalance]) -> list[CaseBalance]:

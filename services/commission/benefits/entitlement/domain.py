@@ -204,7 +204,11 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
             self._record_earlier_payments_counted(dict(share.earlier), at)
         if share != self.chain_share:
             self._record_debt_share_set(
-                dict(share.allowance), share.repaid_elsewhere, at, dict(share.forgiven_elsewhere)
+                dict(share.allowance),
+                share.repaid_elsewhere,
+                at,
+                dict(share.forgiven_elsewhere),
+                share.voluntary_elsewhere,
             )
 
     def recalculate(self, gives: Giving, by: UUID | None, at: datetime, *, is_undoing: bool = False) -> None:
@@ -369,8 +373,11 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         repaid_elsewhere: Decimal,
         at: datetime,
         forgiven_elsewhere: dict[date, Decimal] | None,
+        voluntary_elsewhere: Decimal,
     ) -> None:
-        self.chain_share = ChainShare(self.chain_share.earlier, allowance, repaid_elsewhere, forgiven_elsewhere or {})
+        self.chain_share = ChainShare(
+            self.chain_share.earlier, allowance, repaid_elsewhere, forgiven_elsewhere or {}, voluntary_elsewhere
+        )
         self.keeps_debts_in_their_years = True
 
     @event(EntitlementEvents.DebtLeftUnclaimed)

@@ -101,6 +101,7 @@ class EntitlementEvents:
         repaid_elsewhere: Annotated[Decimal, Sensitive(ZERO)]
         at: datetime
         forgiven_elsewhere: Annotated[dict[date, Decimal] | None, Sensitive(None)] = None
+        voluntary_elsewhere: Annotated[Decimal, Sensitive(ZERO)] = ZERO
 
     class DebtLeftUnclaimed(Aggregate.Event, SensitiveModel):
         """An earlier release had overlooked this debt, so it is not owed until an official claims it."""

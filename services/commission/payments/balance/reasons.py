@@ -80,9 +80,11 @@ def explain_movements(case: Case, entitlement: Entitlement, balance: CaseBalance
         if isinstance(body := event.body, PaymentWithheld):
             values: dict[str, object] = {"day": case.calendar.to_local_date(event.at), "number": body.number}
             yield from (Reason(month, "withheld", values) for month in body.months)
-    overpaid = deduct(balance.beyond_grant, balance.stopped)
+    overpaid = deduct(balance.beyond_grant, add(balance.stopped, balance.given_up))
     # A successor may grant that money again, so the month need not be overpaid any more.
-    given_back = cap(overpaid, deduct(balance.settled, balance.refunded)) if balance.is_replaced else {}
+    given_back = (
+        cap(overpaid, deduct(balance.settled, add(balance.refunded, balance.given_up))) if balance.is_replaced else {}
+    )
     yield from explain_sums("given-back", given_back)
     yield from explain_sums("overpaid", deduct(overpaid, given_back))
     yield from explain_sums("refunded", balance.refunded)
