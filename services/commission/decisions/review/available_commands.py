@@ -11,7 +11,7 @@ from services.commission.decisions.recalculation.facts import build_answers, lis
 from services.commission.decisions.recalculation.in_force import has_recalculable_benefit
 from services.commission.decisions.review.handlers import keep_benefit, recalculate_list
 from services.commission.decisions.review.proposal import propose_recalculation
-from services.commission.decisions.review.refused import find_calculation_behind_refusal
+from services.commission.decisions.review.refused import find_calculated_refusal
 from services.commission.decisions.review.review import Review, find_causes_before_grant, load_review
 from shared.case.case import Case
 from shared.case.disputes.reduction import find_open_reduction_hearing
@@ -47,7 +47,7 @@ async def offer_recalculation_and_review(
     offers = [replace(offer, summary_values={**summary, **offer.summary_values}) for offer in offers]
     path = {"application": case.application}
     shown = {"causes_digest": review.digest}
-    if find_calculation_behind_refusal(case):
+    if find_calculated_refusal(case):
         return [CandidateCommand("keep-refusal", keep_benefit, path, shown, summary_values=summary)]
     keep = CandidateCommand("keep-benefit", keep_benefit, path, shown, summary_values=summary)
     if case.procedure.people:

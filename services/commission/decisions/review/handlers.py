@@ -9,7 +9,7 @@ from services.commission.decisions.recalculation.refusals import NothingToRecalc
 from services.commission.decisions.review.commands import KeepBenefit, RecalculateList
 from services.commission.decisions.review.lists import apply_corrected_index_to_list
 from services.commission.decisions.review.refusals import NothingToReview, ReviewCausesChanged
-from services.commission.decisions.review.refused import find_calculation_behind_refusal
+from services.commission.decisions.review.refused import find_calculated_refusal
 from services.commission.decisions.review.review import Review, load_review
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -54,7 +54,7 @@ async def _load_open_review(work: UnitOfWork, case: Case, shown_digest: str | No
 async def _load_case_as_reviewer(work: UnitOfWork, acting: ActorContext, application: UUID) -> Case:
     """Only the head can cancel a refusal, so the head reviews it, whoever made it."""
     case = await load_case(work, application)
-    if not find_calculation_behind_refusal(case):
+    if not find_calculated_refusal(case):
         return await load_case_as_deciding_official(work, acting, application)
     acting.caller.require_service_provider_role(Role.HEAD, provider=case.registered.provider)
     acting.set_actor_role(work, Role.HEAD, provider=case.registered.provider)

@@ -17,7 +17,7 @@ from services.commission.decisions.review.causes import CauseKind
 from services.commission.decisions.review.domain import ReviewLog
 from services.commission.decisions.review.left_out import list_months_left_out
 from services.commission.decisions.review.lists import find_benefit_of_list
-from services.commission.decisions.review.refused import find_calculation_behind_refusal
+from services.commission.decisions.review.refused import find_calculated_refusal
 from services.commission.decisions.review.review import Review, find_reviewable_benefit, load_review
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -75,7 +75,7 @@ class ReviewRow(NamedTuple):
 
 async def project_review(work: UnitOfWork, subject: str) -> ReviewRow | None:
     case = await load_case(work, subject)
-    refusal = find_calculation_behind_refusal(case)
+    refusal = find_calculated_refusal(case)
     if not (refusal or find_reviewable_benefit(case) or find_benefit_of_list(case)):
         return None
     figures = build_subject_id_for_reference_amounts(case.edition.act.code)
@@ -84,7 +84,8 @@ async def project_review(work: UnitOfWork, subject: str) -> ReviewRow | None:
     cancellations = (find_decision_cancelled_event(link.case) for link in (await load_chain(work, case)).links)
     if refusal:
         office = case.registered.provider
-        figure_days = [figure.day for figure in refusal.figures] or [date.max]  # A failed calculation names none.
+        figures_used = refusal.calculation.figures  # A failed calculation names none.
+        figure_days = [figure.day for figure in figures_used] or [date.max]
     else:
         office = case.get_step_office(case.get_current_step(OFFICIAL_DECISION_STEP_KIND))
         first_day = get_benefit_occasion_date(case) if case.procedure.people else get_day_of_decision(case)

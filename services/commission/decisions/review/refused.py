@@ -1,5 +1,7 @@
 """Finds the refusals that the calculation would not advise with today's figures."""
 
+from typing import NamedTuple
+
 from services.commission.decisions.review.causes import Cause
 from services.commission.decisions.review.figures import build_figure_cause, find_changed_figures
 from shared.case.case import Case
@@ -14,8 +16,13 @@ from shared.procedure.calculation import CALCULATION_FAILURES, calculate_grant
 from shared.procedure.calculator import Calculator
 
 
-def find_calculation_behind_refusal(case: Case) -> Calculation | None:
-    """Return the calculation that the case's refusal followed, if it used a figure. A body's is in its announcement.
+class CalculatedRefusal(NamedTuple):
+    ground: str | None
+    calculation: Calculation
+
+
+def find_calculated_refusal(case: Case) -> CalculatedRefusal | None:
+    """Return the case's refusal, if it followed a calculation that used a figure. A body's is in its announcement.
 
     A calculation that failed may have lacked a figure, so it counts too, unless the refusal did not depend on it.
     """
@@ -30,42 +37,51 @@ def find_calculation_behind_refusal(case: Case) -> Calculation | None:
             used = hearing.intent.calculation
         case _:
             return None
-    if used and _has_failed(used):
-        calculated = {ground.code for ground in case.procedure.refusal_grounds if ground.when}
-        is_deliberate = isinstance(refusal, ApplicationDetermined) and refusal.departure
-        return used if (refusal.ground in calculated or not calculated) and not is_deliberate else None
-    if not (used and used.figures and _gives_nothing(case, used)):
+    if used is None:
         return None
-    return used if not used.grounds or refusal.ground in used.grounds else None
+    if _has_failed(used):
+        grounds = {ground.code for ground in case.procedure.refusal_grounds if ground.when}
+        was_followed = not (isinstance(refusal, ApplicationDetermined) and refusal.departure)
+    else:
+        grounds, was_followed = set(used.grounds), bool(used.figures) and _gives_nothing(case, used)
+    if was_followed and (not grounds or refusal.ground in grounds):
+        return CalculatedRefusal(refusal.ground, used)
+    return None
 
 
-async def find_causes_of_refusal(work: UnitOfWork, case: Case, used: Calculation) -> list[Cause]:
+async def find_causes_of_refusal(work: UnitOfWork, case: Case, refusal: CalculatedRefusal) -> list[Cause]:
     """A refusal is reviewed from the end of its case, when the head can cancel it."""
-    ended = case.progress.ended
+    ended, used = case.progress.ended, refusal.calculation
     if not (ended and ended.outcome == "refused") or find_decision_cancelled_event(case):
         return []
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
+    calculator = Calculator(case.edition, used.answers, used.received, used.decided, entered)
+    if _has_failed(used):
+        return _find_causes_after_failed_calculation(case, refusal, calculator)
     changed = find_changed_figures(used, entered)
-    if not (changed or _has_failed(used)):
-        return []
-    try:
-        advice = calculate_grant(Calculator(case.edition, used.answers, used.received, used.decided, entered))
-    except CALCULATION_FAILURES:
-        return []
-    if _gives_nothing(case, advice):
+    if not (changed and _find_advice_against_refusal(case, calculator)):
         return []
     months = [used.received.replace(day=1)]
-    if _has_failed(used):
-        figures = {f"{figure.code} {figure.tenge}" for figure in advice.figures if figure.day <= used.decided}
-        cause = Cause("refusal-not-calculated", " ".join(sorted(figures)), {months[0]: {}})
-        return [cause] if advice.outcome == "grant" or _is_ground_ruled_out(case, advice) else []
     causes = (build_figure_cause("refusal-outdated", figure, tenge, months) for figure, tenge in changed.items())
     return list({cause.key: cause for cause in causes}.values())
 
 
-def _is_ground_ruled_out(case: Case, advice: Calculation) -> bool:
-    decision = find_last_decision(case)
-    return decision is not None and dict(decision.body)["ground"] in advice.excluded_grounds
+def _find_causes_after_failed_calculation(
+    case: Case, refusal: CalculatedRefusal, calculator: Calculator
+) -> list[Cause]:
+    advice, used = _find_advice_against_refusal(case, calculator), refusal.calculation
+    if not (advice and (advice.outcome == "grant" or refusal.ground in advice.excluded_grounds)):
+        return []
+    figures = {f"{figure.code} {figure.tenge}" for figure in advice.figures if figure.day <= used.decided}
+    return [Cause("refusal-not-calculated", " ".join(sorted(figures)), {used.received.replace(day=1): {}})]
+
+
+def _find_advice_against_refusal(case: Case, calculator: Calculator) -> Calculation | None:
+    try:
+        advice = calculate_grant(calculator)
+    except CALCULATION_FAILURES:
+        return None
+    return None if _gives_nothing(case, advice) else advice
 
 
 def _has_failed(calculation: Calculation) -> bool:

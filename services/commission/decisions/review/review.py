@@ -19,7 +19,7 @@ from services.commission.decisions.review.figures import check_figures
 from services.commission.decisions.review.left_out import find_causes_in_months_left_out
 from services.commission.decisions.review.lists import find_benefit_of_list, find_causes_of_list
 from services.commission.decisions.review.members import collect_members, find_member_causes, load_kept_members
-from services.commission.decisions.review.refused import find_calculation_behind_refusal, find_causes_of_refusal
+from services.commission.decisions.review.refused import find_calculated_refusal, find_causes_of_refusal
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_quashed_reductions
 from shared.case.money.payment_status import list_payment_months
@@ -79,9 +79,9 @@ def find_reviewable_benefit(case: Case) -> Giving | None:
 
 
 async def load_review(work: UnitOfWork, case: Case) -> Review:
-    if used := find_calculation_behind_refusal(case):
+    if refusal := find_calculated_refusal(case):
         review = Review(await load_review_log(work, case))
-        review.add_causes(await find_causes_of_refusal(work, case, used))
+        review.add_causes(await find_causes_of_refusal(work, case, refusal))
         return review
     if listed := find_benefit_of_list(case):
         review = Review(await load_review_log(work, case))
