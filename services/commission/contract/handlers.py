@@ -284,8 +284,9 @@ async def replace_scan(work: UnitOfWork, acting: ActorContext, application: UUID
     case.require_not_erased()
     files_by_digest = await check_and_hash_scans(files, "/scan")
     contract.replace_scan(tuple(files_by_digest), acting.account, work.now)
-    for file in files_by_digest.values():
-        work.add_document(case.person, file)
+    if contract.pending_events:
+        for file in files_by_digest.values():
+            work.add_document(case.person, file)
     work.save_aggregate(contract)
     return str(application)
 

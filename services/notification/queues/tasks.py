@@ -102,7 +102,7 @@ def build_task_read_model_rows(subject: str, rows: list[EventRow], context: Proj
         *_iter_early_decision_task_rows(case, recorded),
         *_iter_household_task_rows(case, recorded),
     ]
-    parties = list_ids_of_parties(case, context)
+    parties = list_ids_of_parties(case, context) if tasks else []
     return [task | {"parties": parties, "digest": _compute_task_digest(task)} for task in tasks]
 
 
