@@ -108,6 +108,21 @@ class TestOnceAYear:
         )
         await require_journal_to_agree(district)
 
+    async def test_undone_return_is_not_owed_for_another_applications_debt(
+        self, district: District, husband: UUID
+    ) -> None:
+        await district.issue_pay_list()
+        await district.record_circumstance(0, "2016-04-19")
+        assert await send(district, husband, "returns", sum="5000") is None
+        widow = await grant_family(district, WIDOW, what="fire")
+        await district.issue_pay_list()
+        assert await send(district, husband, "returns/undone", reason="-") is None
+        district.set_date(4, 25)
+        await district.record_circumstance(WIDOW, "2016-04-22")
+        assert await send(district, widow, "sent-back", month="2016-04-01", reason="-") is None
+        assert await send(district, widow, "sent-back/undone", payment=1, reason="-") is None
+        assert [(await get_entitlement(district, one))["owed"] for one in (husband, widow)] == ["5000.00", "0.00"]
+
     async def test_quashed_stop_waits_while_the_widow_has_the_sum(self, district: District, husband: UUID) -> None:
         await district.record_circumstance(0, "2016-04-19", "moved-away")
         await grant_family(district, WIDOW, what="fire")

@@ -1,6 +1,7 @@
 """Compares a grant with the provider's other grants of the same benefit, including those under earlier acts."""
 
 from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
@@ -131,8 +132,11 @@ async def claim_coverage(work: UnitOfWork, case: Case, entitlement: Entitlement,
     await link_application_to_beneficiaries(work, case, entitlement)
 
 
-async def is_stopped_sum_granted_again(work: UnitOfWork, chain: BenefitChain) -> bool:
-    """Return whether another application has taken the place of the chain's one-time benefit."""
+async def is_stopped_sum_granted_again(work: UnitOfWork, chain: BenefitChain, *, counts_debts: bool) -> bool:
+    """Return whether another application has taken the place of the chain's one-time benefit.
+
+    With `counts_debts`, that includes one whose own sum is claimed back and not yet repaid.
+    """
     if not chain.grants or chain.entitlements[-1].gives.every:
         return False
     case, entitlement = chain.grants[-1]
@@ -141,8 +145,12 @@ async def is_stopped_sum_granted_again(work: UnitOfWork, chain: BenefitChain) ->
     definition = get_benefit_definition(case.procedure, entitlement.gives)
     periods = list_periods(definition, entitlement.gives, [entitlement.gives.first], get_year_of_grant(case))
     subjects = find_all_subjects(await load_grants(work, case, entitlement))
-    found = await _find_barred_slots(work, case, definition, subjects)
-    return any(slot.period in periods for _, barred in found for slot in barred)
+    slots = frozenset(Slot(definition.code, subject, period) for subject in subjects for period in periods)
+    own = await load_coverage_in_force(work, case)
+    found = await _find_barred_slots(
+        work, case, definition, subjects, own if counts_debts else replace(own, held=slots)
+    )
+    return any(barred & slots for _, barred in found)
 
 
 async def _find_later_list(work: UnitOfWork, case: Case, entitlement: Entitlement) -> str | None:

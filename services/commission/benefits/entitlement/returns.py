@@ -143,10 +143,10 @@ async def cancel_payment_return(work: UnitOfWork, acting: ActorContext, key: UUI
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         month: date | None = command.month and command.month.replace(day=1)
         reason = get_payee(case, entitlement).as_personal_data(command.reason)
-        if entitlement.stops and await is_stopped_sum_granted_again(work, await load_chain(work, case, entitlement)):
+        chain = await load_chain(work, case, entitlement)
+        if entitlement.stops and await is_stopped_sum_granted_again(work, chain, counts_debts=False):
             entitlement.claim_spared_payment(command.payment)
         entitlement.cancel_return(command.payment, month, reason, acting.account, work.now)
-    chain = await load_chain(work, case, entitlement)
     if entitlement.stops:
         await link_application_to_beneficiaries(work, *chain.grants[-1])
     if not any(member.returns_blocking_account for member in chain.entitlements):

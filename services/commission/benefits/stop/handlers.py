@@ -180,7 +180,7 @@ async def resume_all_entitlements(
     async for case, entitlement in iter_entitlements(work, recipient):
         chain = await load_chain(work, case, entitlement)
         is_for_values = get_benefit_definition(case.procedure, entitlement.gives).once_for
-        if is_for_values or not await is_stopped_sum_granted_again(work, chain):
+        if is_for_values or not await is_stopped_sum_granted_again(work, chain, counts_debts=True):
             with suppress(GrantIsRevoked):
                 await resume_chain(work, chain, mistake, reason)
 
