@@ -17,6 +17,8 @@ SMALLEST_SUM = "0.01"
 COUNTS = ("10", "40", "70", "100")
 LARGEST_GRANT = {"what": "hardship", "count": "300"}
 """After the MCI was lowered, a successor may need more than any of `COUNTS` to reach its old sum."""
+STATED_SUMS = [{"departure_sum": str(tenge)} for tenge in range(10_000, 200_000, 10_000)]
+"""Between a successor's old sum and what the budget has left, there may be none of `SUMS`."""
 EXTENSIONS = [{"until": f"day+{days}"} for days in (300, 900)]
 """An obligation's new day must follow its present one, which is later than any day of the history."""
 NEVER_FILLED = {"signature", "at", "same_person", "same_people", "happened_on", "cash"}

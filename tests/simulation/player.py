@@ -18,7 +18,16 @@ from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.simulation.acts import PROVIDER, build_amended_edition
 from tests.simulation.bank import Bank
 from tests.simulation.facts import Reporter
-from tests.simulation.forms import EXTENSIONS, LARGEST_GRANT, PEOPLE, SMALLEST_SUM, SUMS, Variations, fill_plainly
+from tests.simulation.forms import (
+    EXTENSIONS,
+    LARGEST_GRANT,
+    PEOPLE,
+    SMALLEST_SUM,
+    STATED_SUMS,
+    SUMS,
+    Variations,
+    fill_plainly,
+)
 from tests.simulation.hand_overs import check_blocked_cases
 from tests.simulation.journal import JournalWatcher
 from tests.simulation.mail import MailServer
@@ -143,7 +152,8 @@ class Player:
         varied = (variations.choose(offer["form"]) for _ in range(MAX_INPUTS_TRIED))
         largest = [LARGEST_GRANT] if not random and "count" in offer["form"].get("properties", ()) else []
         later = EXTENSIONS if move.do == "extend-obligation" else []
-        for enter in chain(likely, later, varied, largest):
+        stated = STATED_SUMS if not random and "departure_sum" in offer["form"].get("properties", ()) else []
+        for enter in chain(likely, later, varied, largest, stated):
             if enter not in tried:
                 tried.append(enter)
                 body = self.world.resolve(fill_plainly(offer["form"], enter))

@@ -1,0 +1,16 @@
+- {do: wait, enter: {days: 50}}
+- {do: spend, enter: {of: direct, sum: '200000', is_reversed: false}}
+- {do: take-over, enter: {of: direct, number: person-1, cash: true, kind: benefit, benefit: taught-at-home, decided_on: '2026-03-20', sum: '4325', paid_through: '2026-10-01', is_rejected: true}, name: A, lag: 2027030021}
+- {do: draw-pay-list, at: payments, lag: 460}
+- {do: record-voluntary-return, at: benefit A, enter: {sum: '4325'}}
+- {do: wait, enter: {days: 1}, lag: 132}
+- {do: intend-revocation, at: intake A}
+- {do: waive-hearing, by: applicant, at: intake A, lag: 567}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2, enter: {reasons: Text}, lag: 214}
+- {do: wait, enter: {days: 7}}
+- {do: notify, at: notification A2, lag: 85}
+- {do: draw-pay-list, at: payments}
+- {do: record-voluntary-return, at: benefit A2, enter: {sum: '20000'}, undo: true}
+- {do: stop-payments, at: benefit A2, enter: {ground: death, since: day-1}}
