@@ -128,6 +128,23 @@ class TestBudgetYears:
         assert (await read_years(office, "sent"), await read_years(office, "returned")) == ([8650, 8650], [0, 8650])
         await inspect_installation(history.player.world)
 
+    @pytest.mark.parametrize("successors", [1, 2])
+    async def test_voluntary_return_in_a_successor_frees_the_year_that_paid(
+        self, office: Office, successors: int
+    ) -> None:
+        """The successor raises December from 8,650 to 9,200, and 2027 pays the difference."""
+        history = await play(office, POLICY_ON + PAID_IN_TWO_YEARS)
+        for earlier, newest in [("A", "A2"), ("A2", "A3")][:successors]:
+            await go_on(history, CANCEL.replace("intake A", f"intake {earlier}") + grant("four-months", newest))
+        await go_on(history, PAY)
+        unchanged = {figure: await read_years(office, figure) for figure in ("committed", "sent", "due", "owed")}
+        returning = f"record-voluntary-return, at: benefit {newest}, enter: {{sum: '1000'}}"
+        for move, repaid in ((returning, [450, 550]), (f"take-return-back, at: benefit {newest}", [0, 0])):
+            await go_on(history, f"- {{do: {move}}}")
+            assert await read_years(office, "repaid") == repaid
+            assert {figure: await read_years(office, figure) for figure in unchanged} == unchanged
+        await inspect_installation(history.player.world)
+
     async def test_entries_that_an_earlier_release_has_moved_stay_where_they_are(
         self, office: Office, monkeypatch: pytest.MonkeyPatch
     ) -> None:

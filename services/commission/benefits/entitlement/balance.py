@@ -1,6 +1,6 @@
 """Reads an entitlement's state: its balance, its payments, its reservations and its stops."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
 from uuid import UUID, uuid5
@@ -21,7 +21,7 @@ from shared.contracts.money import Standing
 
 
 class EntitlementBalance:
-    """The base class of `Entitlement`, whose events set the attributes. `CaseBalance` explains the sums.
+    """A base class of `Entitlement`, whose events set the attributes. `CaseBalance` explains the sums.
 
     - `sent_payments`: every payment that was sent.
     - `unreturned_payments`: the sent payments that the bank has not returned.
@@ -29,16 +29,12 @@ class EntitlementBalance:
     - `revocation_stop`: the stop that carries out the head's revocation of the grant, if there is one.
     - `forfeits`: what each demand and each voluntary return has taken from the grant. A successor inherits them.
     - `recorded_repayments`: the repayments that were not cancelled.
-    - `earlier_reservations`: what cancelled decisions on the same application reserved, by the budget's stream id.
-    - `withheld_by_budget`: what each budget did not have to send, because it was withheld.
     """
 
     key: UUID
     gives: Giving
     forfeits: dict[UUID, Decimal]
     granted_sums: dict[date, Decimal]
-    budget: str | None
-    by_payment_year: bool
     annulled: bool
     paid_at: datetime | None
     sent_payments: list[SentPayment]
@@ -48,17 +44,14 @@ class EntitlementBalance:
     stop_entries: dict[PaymentStop, StopEntry]
     revocation_stop: PaymentStop | None
     recorded_repayments: list[Repayment]
-    earlier_reservations: dict[str, Decimal]
     chain_share: ChainShare
     decided_sums: MonthlySums
     credited_sums: MonthlySums
     unclaimed_sums: MonthlySums
     withheld_sums: MonthlySums
-    withheld_by_budget: dict[str, Decimal]
     recovered_amount: Decimal
     write_offs: dict[int, WriteOff]
     last_settled_month: date | None
-    keeps_debts_in_their_years: bool
     replaced_by: UUID | None
 
     @property
@@ -86,7 +79,7 @@ class EntitlementBalance:
             unclaimed=self.unclaimed_sums,
             credited=self.credited_sums,
             forfeited=sum(self.forfeits.values(), ZERO),
-            voluntary=sum((repayment.sum for repayment in self.voluntary_repayments), ZERO),
+            voluntary=sum((one.sum for one in self.recorded_repayments if one.settles_earliest_months), ZERO),
             share=self.chain_share,
         )
 
@@ -143,7 +136,7 @@ class EntitlementBalance:
     def is_payment_claimed_back(self, ordinal: int) -> bool:
         """Return whether any part of a payment is for a stopped month, or has taken its month beyond the granted sum."""
         balance = self.balance
-        overpaid = deduct(balance.beyond_grant, balance.given_up)
+        overpaid = deduct(balance.beyond_grant, balance.voluntary_excess)
         latest = {part.month: part for part in self.unreturned_payments if part.sum > part.refund}
         return any(
             self._is_stopped(part, self.stops) or (part.month in overpaid and part == latest[part.month])
@@ -204,96 +197,14 @@ class EntitlementBalance:
         return tuple(sorted(kept - list_running_months(self.gives, self.benefit_stopped_since)))
 
     @property
-    def cost_to_budget(self) -> Decimal:
-        """Everything that was sent and not repaid, plus all future payments."""
-        return self.balance.cost - total(self.withheld_sums)
-
-    @property
-    def reservations(self) -> dict[str, Decimal]:
-        """The sum that this benefit reserves in each yearly budget, by the budget's stream id.
-
-        What lies outside the grant, such as a double payment or a refund, stays here when a successor takes the rest.
-        """
-        if self.budget is None:
-            return {}
-        balance = self.balance
-        shares = {} if self.replaced_by else self.spread_over_budgets(balance.cost_within_grant)
-        if outside_grant := balance.cost - balance.cost_within_grant:
-            shares[self.budget] = shares.get(self.budget, 0) + outside_grant
-        for budget, moved in self.move_to_later_budgets(
-            deduct(balance.beyond_grant, balance.repaid_beyond_grant)
-        ).items():
-            shares[budget] = shares.get(budget, 0) + moved
-        for budget, withheld in self.withheld_by_budget.items():
-            shares[budget] = shares.get(budget, 0) - withheld
-        return shares
-
-    def move_to_later_budgets(self, beyond_grant: MonthlySums) -> dict[str, Decimal]:
-        """Return the changes that take these sums from this benefit's budget to those of the years that paid them."""
-        later = self.select_sums_of_later_budgets(beyond_grant) if self.keeps_debts_in_their_years else {}
-        return later | {self.budget: -sum(later.values(), ZERO)} if later and self.budget else {}
-
-    @property
-    def transferable_reservations(self) -> dict[str, Decimal]:
-        """The reservations that a successor takes over.
-
-        They stay in their original budgets even after the year ends, so resending an old returned payment needs no new
-        money.
-        """
-        return self.spread_over_budgets(self.balance.cost_within_grant)
-
-    def spread_over_budgets(self, amount: Decimal) -> dict[str, Decimal]:
-        """Charge an amount first to the reservations of the cancelled decisions, and the rest to this benefit's budget.
-
-        With `by_payment_year`, what exceeds the months up to that budget's year goes to the later years, in order.
-        """
-        if self.budget is None:
-            return {}
-        charged = self.charged_sum_by_month if self.by_payment_year else {}
-        later = self.select_sums_of_later_budgets(charged)
-        excess = max(amount - sum(charged.values()) + sum(later.values()), Decimal(0))
-        for budget in sorted(later):
-            later[budget] = min(excess, later[budget])
-            excess -= later[budget]
-        rest, shares = amount - sum(later.values()), {}
-        for budget, reserved in self.earlier_reservations.items():
-            if not (self.by_payment_year and budget > self.budget):
-                shares[budget] = min(rest, reserved)
-                rest -= shares[budget]
-        return shares | {self.budget: shares.get(self.budget, 0) + rest} | later
-
-    def split_months_over_budgets(self, sums: MonthlySums, before: MonthlySums) -> dict[str, Decimal]:
-        """Give each later year its own months. The other months fill the earlier budgets, after those of `before`."""
-        later = self.select_sums_of_later_budgets(sums)
-        start = total(before) - sum(self.select_sums_of_later_budgets(before).values())
-        filled = self.spread_over_budgets(start)
-        shares = self.spread_over_budgets(start + total(sums) - sum(later.values()))
-        return {b: shares.get(b, ZERO) - filled.get(b, ZERO) + later.get(b, ZERO) for b in (*shares, *later)}
-
-    @property
     def due_sum_by_month(self) -> dict[date, Decimal]:
         return self.balance.due
-
-    @property
-    def charged_sum_by_month(self) -> dict[date, Decimal]:
-        """What each month has got or will get within its grant, before repayments."""
-        balance = self.balance
-        return deduct(add(balance.received, balance.gaps), balance.beyond_grant)
-
-    def select_sums_of_later_budgets(self, sums_by_month: Mapping[date, Decimal]) -> dict[str, Decimal]:
-        """Add up the months that a later year's budget pays for, by that budget's stream id."""
-        sums: dict[str, Decimal] = {}
-        if self.budget and self.by_payment_year:
-            prefix, _, own_year = self.budget.rpartition(":")
-            for month, amount in sums_by_month.items():
-                if month.year > int(own_year):
-                    sums[f"{prefix}:{month.year}"] = sums.get(f"{prefix}:{month.year}", 0) + amount
-        return sums
 
     @property
     def payment_status(self) -> Standing:
         ground = self.stop_in_force.ground if self.stop_in_force else None
         balance = self.balance
+        given_back = sum(repayment.sum for repayment in self.voluntary_repayments)
         return Standing(
             due=tuple(balance.due),
             sums=tuple(f"{amount:.2f}" for amount in balance.due.values()),
@@ -306,7 +217,7 @@ class EntitlementBalance:
             since=self.benefit_stopped_since,
             is_revoked=self.revocation_stop is not None,
             kept=self.kept_months,
-            given_back=f"{balance.voluntary:.2f}" if balance.voluntary else None,
+            given_back=f"{given_back:.2f}" if given_back else None,
         )
 
     def list_spared_payments(

@@ -46,7 +46,7 @@ class CaseBalance:
     - `paid`: what was withheld, or was sent and has not come back. `refunded` is not part of it.
     - `stopped`: the part of `paid` that a stop claims back.
     - `repaid`: what the recipient gave back, and `recovered`: what was withheld for this case's debt.
-    - `voluntary`: the part of `repaid` that was not owed.
+    - `voluntary`: the part of `repaid` that was not owed, and settles the earliest months.
     - `write_offs`: the most that is forgiven of each month's excess. `unclaimed` acts alike, but was never claimed.
     - `is_refund_forgiven`: a debt was written off while a refund was owed, because its repayment had been cancelled.
     - `forfeited`: what demands and voluntary returns have taken from the grant.
@@ -117,19 +117,25 @@ class CaseBalance:
         return add(self.beyond_grant, self.stopped_within_grant, self.refunded)
 
     @property
-    def given_back(self) -> Decimal:
+    def recouped(self) -> Decimal:
         return self.repaid + self.recovered + self.share.repaid_elsewhere
 
+    @property
+    def unrefunded(self) -> Decimal:
+        return self.recouped - total(self.refunded)
+
     @cached_property
-    def given_up(self) -> dict[date, Decimal]:
+    def voluntary_excess(self) -> dict[date, Decimal]:
         """The excess that voluntary returns have caused and settled, unless they were refunded. It was never a debt."""
         if not (voluntary := self.voluntary + self.share.voluntary_elsewhere):
             return {}
-        return take(self.beyond_grant, min(voluntary, self.given_back - total(self.refunded)))
+        return take(self.beyond_grant, min(voluntary, self.unrefunded))
 
     @cached_property
     def forgivable(self) -> dict[date, Decimal]:
-        return deduct(self.excess, self.given_up if self.is_refund_forgiven else add(self.given_up, self.refunded))
+        return deduct(
+            self.excess, self.voluntary_excess if self.is_refund_forgiven else add(self.voluntary_excess, self.refunded)
+        )
 
     @cached_property
     def forgiven(self) -> dict[date, Decimal]:
@@ -143,10 +149,10 @@ class CaseBalance:
     def settled(self) -> dict[date, Decimal]:
         """The part of the excess that was given back. What is forgiven comes last."""
         settled: dict[date, Decimal] = {}
-        if not self.given_back:
+        if not self.recouped:
             return settled
-        for sums in (cap(add(self.refunded, self.given_up), self.claimed), self.claimed, self.excess):
-            settled = add(settled, take(deduct(sums, settled), self.given_back - total(settled), latest_first=True))
+        for sums in (cap(add(self.refunded, self.voluntary_excess), self.claimed), self.claimed, self.excess):
+            settled = add(settled, take(deduct(sums, settled), self.recouped - total(settled), latest_first=True))
         return settled
 
     @cached_property
@@ -169,7 +175,7 @@ class CaseBalance:
     @property
     def surplus(self) -> Decimal:
         """What was given back beyond the excess."""
-        return max(self.given_back - total(self.excess), ZERO) if self.given_back else ZERO
+        return max(self.recouped - total(self.excess), ZERO) if self.recouped else ZERO
 
     @cached_property
     def refund(self) -> dict[date, Decimal]:
@@ -184,12 +190,6 @@ class CaseBalance:
         """Return the gaps and the refund that can be paid by a day. A raise that is `waiting` may have caused the refund."""
         gaps = {month: amount for month, amount in deduct(self.gaps, waiting).items() if month <= until}
         return gaps, {} if waiting or self.refund_month > until else self.refund
-
-    @property
-    def repaid_beyond_grant(self) -> dict[date, Decimal]:
-        repaid = self.repaid - total(self.refunded)
-        given_up = take(self.given_up, repaid)
-        return add(given_up, take(deduct(self.beyond_grant, given_up), repaid - total(given_up), latest_first=True))
 
     @cached_property
     def repaid_within_grant(self) -> dict[date, Decimal]:

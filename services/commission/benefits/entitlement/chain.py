@@ -54,7 +54,7 @@ class BenefitChain:
     def kept_sum(self) -> Decimal:
         """What the recipient has got and need not repay: the most that can be demanded or given back."""
         balances = [entitlement.balance for entitlement in self.entitlements]
-        kept = (total(one.paid) + total(one.refunded) - one.given_back - total(one.unsettled) for one in balances)
+        kept = (total(one.paid) - one.unrefunded - total(one.unsettled) for one in balances)
         return max(sum(kept, ZERO), ZERO)
 
     def was_paid_in_full_by(self, day: date) -> bool:

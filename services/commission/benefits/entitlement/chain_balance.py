@@ -143,7 +143,7 @@ def _pool_voluntary_returns(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
     """A voluntary return lowers the earliest months, so it counts in the cases that paid them."""
     if len(cases) == 1 or not any(case.voluntary for case in cases):  # A lone case stores no share.
         return list(cases)
-    unrefunded = sum((case.given_back - total(case.refunded) for case in cases), ZERO)
+    unrefunded = sum((case.unrefunded for case in cases), ZERO)
     voluntary = min(sum((case.voluntary for case in cases), ZERO), unrefunded)
     months = take(add(*(case.beyond_grant for case in cases)), voluntary)
     uncovered = total(months)
@@ -182,12 +182,12 @@ def _settle_refunds(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
 
 def _sum_open_refund(case: CaseBalance) -> Decimal:
     """It is negative if the case has got back more than it has refunded."""
-    return total(cap(case.refunded, case.claimed)) - case.given_back
+    return total(cap(case.refunded, case.claimed)) - case.recouped
 
 
 def _pool_repayments(cases: Sequence[CaseBalance]) -> list[CaseBalance]:
     """Let what exceeds a case's own debt settle the others' debts, and then what is forgiven. The newest refunds the rest."""
-    spare = [max(case.given_back - total(case.claimed), ZERO) for case in cases]
+    spare = [max(case.recouped - total(case.claimed), ZERO) for case in cases]
     pool = sum(spare, ZERO)
     pooled = [_move_repayment(case, -amount) for case, amount in zip(cases, spare, strict=True)]
     needs: list[Callable[[CaseBalance], MonthlySums]] = [lambda case: case.owed, lambda case: case.unsettled]

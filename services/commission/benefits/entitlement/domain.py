@@ -8,7 +8,6 @@ from uuid import UUID, uuid5
 
 from eventsourcing.domain import event
 
-from services.commission.benefits.entitlement.balance import EntitlementBalance
 from services.commission.benefits.entitlement.case_balance import ChainShare
 from services.commission.benefits.entitlement.events import EntitlementEvents
 from services.commission.benefits.entitlement.monthly_sums import (
@@ -34,6 +33,7 @@ from services.commission.benefits.entitlement.refusals import (
     UnknownRepayment,
     WriteOffExceedsDebt,
 )
+from services.commission.benefits.entitlement.reservations import EntitlementReservations
 from services.commission.benefits.entitlement.values import (
     BLANK_BENEFIT,
     BankReport,
@@ -57,7 +57,7 @@ from shared.contracts.sensitive import DataOwner
 from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
 
 
-class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
+class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
     """A benefit granted to an applicant or to a person on a list of recipients. It continues after the case has ended.
 
     Payments and repayments are numbered. If the benefit replaces that of a cancelled decision, only the difference
@@ -115,7 +115,9 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
         self.write_offs = {}
         self.write_off_count = 0
         self.forfeits = {}
+        self.returned_by_budget = {}
         self.keeps_debts_in_their_years = False
+        self.keeps_debts_in_earlier_budgets = False
         self.last_settled_month = None
         self.changes_by_officials: list[ChangeOfSums] = []
 
@@ -210,6 +212,13 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
                 dict(share.forgiven_elsewhere),
                 share.voluntary_elsewhere,
             )
+
+    def set_budget_share(self, reserved: dict[str, Decimal], returned: dict[str, Decimal], at: datetime) -> None:
+        has_first_debt = not self.keeps_debts_in_earlier_budgets and self.balance.beyond_grant
+        if has_first_debt or (reserved, returned) != (self.earlier_reservations, self.returned_by_budget):
+            if self.was_handed_over and not self.are_successors_entries_pinned:
+                self._record_successors_entries_pinned()
+            self._record_budget_share_set(reserved, returned, at)
 
     def recalculate(self, gives: Giving, by: UUID | None, at: datetime, *, is_undoing: bool = False) -> None:
         """Replace the payments. What a month lacks becomes due, and what it has got beyond its new sum is owed."""
@@ -320,7 +329,7 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
             self.forfeit(self.derive_forfeit_id(self.repayment_count + 1), amount, by, at)
         elif amount > self.overpaid_amount:
             raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
-        self._record_overpayment_repaid(f"{amount:.2f}", by, at, on, reference)
+        self._record_overpayment_repaid(f"{amount:.2f}", by, at, on, reference, is_voluntary)
 
     def undo_repayment(self, reason: Personal, by: UUID, at: datetime, ordinal: int | None = None) -> None:
         """Cancel the repayment with this number, or else the latest. Raises NoRepaymentToCancel or UnknownRepayment."""
@@ -379,6 +388,13 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
             self.chain_share.earlier, allowance, repaid_elsewhere, forgiven_elsewhere or {}, voluntary_elsewhere
         )
         self.keeps_debts_in_their_years = True
+
+    @event(EntitlementEvents.BudgetShareSet)
+    def _record_budget_share_set(
+        self, reserved: dict[str, Decimal], returned: dict[str, Decimal], at: datetime
+    ) -> None:
+        self.earlier_reservations, self.returned_by_budget = reserved, returned
+        self.keeps_debts_in_earlier_budgets = True
 
     @event(EntitlementEvents.DebtLeftUnclaimed)
     def leave_debt_unclaimed(self, sums: dict[date, Decimal], at: datetime) -> None:
@@ -628,12 +644,18 @@ class Entitlement(EntitlementBalance, EntitlementEvents, Aggregate):
 
     @event(EntitlementEvents.OverpaymentRepaid)
     def _record_overpayment_repaid(
-        self, sum: str, by: UUID, at: datetime, on: date | None, reference: Personal | None
+        self,
+        sum: str,
+        by: UUID,
+        at: datetime,
+        on: date | None,
+        reference: Personal | None,
+        settles_earliest_months: bool,
     ) -> None:
         self.last_settled_month = max(self.balance.owed, default=None)
         self.repayment_count += 1
         text = reference.text if reference else None
-        self.last_repayment = Repayment(self.repayment_count, Decimal(sum), on, text, at)
+        self.last_repayment = Repayment(self.repayment_count, Decimal(sum), on, text, at, settles_earliest_months)
         self.recorded_repayments.append(self.last_repayment)
 
     @event(EntitlementEvents.RepaymentCancelled)

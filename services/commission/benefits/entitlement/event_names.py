@@ -29,6 +29,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "entitlement.taken-over": Entitlement.EarlierBenefitTakenOver,
     "entitlement.earlier-payments-counted": Entitlement.EarlierPaymentsCounted,
     "entitlement.excess-credited": Entitlement.ExcessCredited,
+    "entitlement.budget-share-set": Entitlement.BudgetShareSet,
     "entitlement.debt-share-set": Entitlement.DebtShareSet,
     "entitlement.successors-entries-pinned": Entitlement.SuccessorsEntriesPinned,
     "entitlement.debt-left-unclaimed": Entitlement.DebtLeftUnclaimed,

@@ -103,6 +103,13 @@ class EntitlementEvents:
         forgiven_elsewhere: Annotated[dict[date, Decimal] | None, Sensitive(None)] = None
         voluntary_elsewhere: Annotated[Decimal, Sensitive(ZERO)] = ZERO
 
+    class BudgetShareSet(Aggregate.Event, SensitiveModel):
+        """Sets a successor's `earlier_reservations` and `returned_by_budget`. Its cost stays the same."""
+
+        reserved: Annotated[dict[str, Decimal], Sensitive({})]
+        returned: Annotated[dict[str, Decimal], Sensitive({})]
+        at: datetime
+
     class DebtLeftUnclaimed(Aggregate.Event, SensitiveModel):
         """An earlier release had overlooked this debt, so it is not owed until an official claims it."""
 
@@ -321,6 +328,8 @@ class EntitlementEvents:
         at: datetime
         on: date | None = None
         reference: Personal | None = None
+        settles_earliest_months: bool = False
+        """Set for a voluntary return. One that was stored without it settles the latest months, like any repayment."""
 
     class RepaymentCancelled(Aggregate.Event):
         """A repayment was entered by mistake. Events of earlier releases have no `ordinal`, and mean the latest one."""

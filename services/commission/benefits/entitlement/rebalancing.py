@@ -13,6 +13,7 @@ from services.commission.benefits.entitlement.monthly_sums import (
     take,
     total,
 )
+from services.commission.benefits.entitlement.reservations import add_by_budget
 
 
 def rebalance_chain(entitlements: Sequence[Entitlement], at: datetime) -> None:
@@ -44,8 +45,4 @@ def calculate_error_of_earlier_release(entitlements: Sequence[Entitlement]) -> D
 
 
 def add_reservations(entitlements: Iterable[Entitlement]) -> dict[str, Decimal]:
-    reserved: dict[str, Decimal] = {}
-    for entitlement in entitlements:
-        for budget, amount in entitlement.reservations.items():
-            reserved[budget] = reserved.get(budget, ZERO) + amount
-    return reserved
+    return add_by_budget(*(entitlement.reservations for entitlement in entitlements))

@@ -10,6 +10,7 @@ from datetime import date, datetime
 from decimal import Decimal
 
 from services.commission.benefits.confirmation.unconfirmed_grants import queue_rejected_grants_again
+from services.commission.benefits.entitlement.budget_shares import keep_money_in_its_budget
 from services.commission.benefits.entitlement.case_balance import CaseBalance
 from services.commission.benefits.entitlement.chain import iter_earlier_entitlements, load_chain
 from services.commission.benefits.entitlement.chain_balance import balance_chain
@@ -63,15 +64,17 @@ async def replace_earlier_entitlement(
     reserved = add_reservations(members[:-1])
     for member in members:
         member.pin_successors_entries()
-    correct_balance_of_earlier_release(members[:-1], at)
-    inheriting = replace(entitlement.balance, forfeited=earlier.balance.forfeited)
-    *replaced, own = balance_chain([*(member.balance for member in members[:-1]), inheriting])
-    for member, balance in zip(members, replaced, strict=False):
-        member.set_chain_share(balance.share, at)
+    with keep_money_in_its_budget(members[:-1], at):
+        correct_balance_of_earlier_release(members[:-1], at)
+        inheriting = replace(entitlement.balance, forfeited=earlier.balance.forfeited)
+        *replaced, own = balance_chain([*(member.balance for member in members[:-1]), inheriting])
+        for member, balance in zip(members, replaced, strict=False):
+            member.set_chain_share(balance.share, at)
     entitlement.take_over(earlier.transferable_reservations, own.share.earlier, at, earlier.forfeits)
-    earlier.hand_over(case.application, case.registered.number, at)
-    chain.bring_up_to_date(case, entitlement, work)
-    rebalance_chain(members, at)
+    with keep_money_in_its_budget(members, at):
+        earlier.hand_over(case.application, case.registered.number, at)
+        chain.bring_up_to_date(case, entitlement, work)
+        rebalance_chain(members, at)
     if earlier.has_returned_payment:
         hold_payments_if_failed_account_is_reused(work, case, entitlement, earlier_case, earlier)
     await adjust_money_reserved_in_budgets(

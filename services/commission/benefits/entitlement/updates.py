@@ -11,6 +11,7 @@ from services.commission.benefits.confirmation.unconfirmed_grants import (
     require_grant_confirmed,
 )
 from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.benefits.entitlement.budget_shares import keep_money_in_its_budget
 from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.erasures import hide_benefit_stop_reasons_of_erased_people
@@ -52,12 +53,13 @@ async def save_entitlement_and_budget_on_exit(
     before = newest.balance
     for member in members:
         member.pin_successors_entries()
-    if len(members) > 1:
-        correct_balance_of_earlier_release(members, work.now)
-    await let_needless_write_offs_lapse(work, newest_case, members, new_debt_months)
-    yield
-    if len(members) > 1:
-        rebalance_chain(members, work.now)
+    with keep_money_in_its_budget(members, work.now):
+        if len(members) > 1:
+            correct_balance_of_earlier_release(members, work.now)
+        await let_needless_write_offs_lapse(work, newest_case, members, new_debt_months)
+        yield
+        if len(members) > 1:
+            rebalance_chain(members, work.now)
     needed = add_reservations(members)
     is_no_dearer = sum(needed.values()) <= sum(reserved.values())
     await adjust_money_reserved_in_budgets(

@@ -89,6 +89,7 @@ class Repayment(NamedTuple):
     on: date | None
     reference: str | None
     at: datetime
+    settles_earliest_months: bool
 
 
 class ChangeOfSums(NamedTuple):

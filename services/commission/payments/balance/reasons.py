@@ -80,10 +80,10 @@ def explain_movements(case: Case, entitlement: Entitlement, balance: CaseBalance
         if isinstance(body := event.body, PaymentWithheld):
             values: dict[str, object] = {"day": case.calendar.to_local_date(event.at), "number": body.number}
             yield from (Reason(month, "withheld", values) for month in body.months)
-    overpaid = deduct(balance.beyond_grant, add(balance.stopped, balance.given_up))
+    overpaid = deduct(balance.beyond_grant, add(balance.stopped, balance.voluntary_excess))
     # A successor may grant that money again, so the month need not be overpaid any more.
     given_back = (
-        cap(overpaid, deduct(balance.settled, add(balance.refunded, balance.given_up))) if balance.is_replaced else {}
+        cap(overpaid, deduct(balance.settled, add(balance.refunded, balance.voluntary_excess))) if balance.is_replaced else {}
     )
     yield from explain_sums("given-back", given_back)
     yield from explain_sums("overpaid", deduct(overpaid, given_back))

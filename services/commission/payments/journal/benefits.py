@@ -148,28 +148,34 @@ class _Replay:
         """Return the entitlement's own part of its chain. What it counts as paid before, the earlier ones have posted."""
         entitlement = self.entitlement
         own = entitlement.balance
+        returned = _name_funds(entitlement.returned_by_budget)
         balance = Balance(
             due=total(own.due),
             sent=total(own.paid) + total(own.refunded),
             paid=_add_up(part.sum for part in entitlement.unreturned_payments if part.ordinal in self.confirmed),
             owed=total(own.owed),
-            repaid=own.repaid,
+            repaid=own.repaid - _add_up(returned.values()),
             written_off=total(own.written_off),
         )
         counted = total(own.share.earlier)
         posted = self._spread(self.earlier or entitlement, counted)
         position = split_balance(
             balance,
-            add_sums(self._calculate_cost(), posted, -1),
+            add_sums(add_sums(self._calculate_cost(), returned), posted, -1),
             lambda more: self._spread(entitlement, counted + more),
         )
+        position = {
+            **position,
+            "claimed": add_sums(position["claimed"], returned),
+            "repaid": add_sums(position["repaid"], returned),
+        }
         if not entitlement.by_payment_year:
             return position
         return self._place_payments_in_their_years(self._place_debts_in_their_years(position))
 
     def _place_debts_in_their_years(self, position: Position) -> Position:
         own = self.entitlement.balance
-        repaid = own.repaid_beyond_grant
+        repaid = self.entitlement.repaid_excess
         unrepaid = deduct(own.beyond_grant, repaid)
         months_by_kind = {
             "committed": repaid,

@@ -48,7 +48,7 @@ def _has_sent_too_much(chain: BenefitChain) -> bool:
     if not (entitlements := chain.entitlements):
         return False
     balances = [entitlement.balance for entitlement in entitlements]
-    kept = sum(total(one.paid) + total(one.refunded) - one.given_back - total(one.written_off) for one in balances)
+    kept = sum(total(one.paid) - one.unrefunded - total(one.written_off) for one in balances)
     return kept > total(entitlements[-1].granted_sums)
 
 

@@ -1,0 +1,92 @@
+"""Which year's budget holds a chain's debts and returns. The first case is granted in 2026, and pays 600 a month."""
+
+from contextlib import contextmanager
+from decimal import Decimal
+from uuid import uuid4
+
+import pytest
+
+from services.commission.benefits.entitlement.budget_shares import keep_money_in_its_budget
+from services.commission.benefits.entitlement.rebalancing import add_reservations, rebalance_chain
+from tests.commission.entitlements import BUDGET_2026, BUDGET_2027, NOW, NUMBER, OFFICIAL, grant, pay, recalculate
+
+NOVEMBER_TO_FEBRUARY = [600] * 4
+
+
+@contextmanager
+def change(chain):
+    with keep_money_in_its_budget(chain, NOW):
+        yield chain[-1]
+        rebalance_chain(chain, NOW)
+
+
+def succeed(chain, sums, budget=BUDGET_2027):
+    earlier, successor = chain[-1], grant(sums, budget)
+    successor.take_over(earlier.transferable_reservations, {}, NOW, earlier.forfeits)
+    with change([*chain, successor]):
+        earlier.hand_over(successor.application, NUMBER, NOW)
+    return [*chain, successor]
+
+
+def start(sums, paid_months, successors=1, budget=BUDGET_2027):
+    chain = [pay(grant(sums), sums[:paid_months]) if paid_months else grant(sums)]
+    for _ in range(successors):
+        chain = succeed(chain, sums, budget)
+    return chain
+
+
+def read_years(chain):
+    reserved = add_reservations(chain)
+    return [reserved.get(budget, 0) for budget in (BUDGET_2026, BUDGET_2027)]
+
+
+@pytest.mark.parametrize("successors", [1, 2])
+def test_demand_moves_no_money_and_its_repayment_frees_the_year_that_paid(successors) -> None:
+    chain = start(NOVEMBER_TO_FEBRUARY, 2, successors)
+    with change(chain) as newest:
+        newest.forfeit(uuid4(), Decimal(100), OFFICIAL, NOW)
+    assert read_years(chain) == [1200, 1200]
+    with change(chain):
+        chain[0].record_repayment(Decimal(100), OFFICIAL, NOW)
+    assert read_years(chain) == [1100, 1200]
+
+
+def test_withdrawn_demand_moves_no_money() -> None:
+    chain, demand = start(NOVEMBER_TO_FEBRUARY, 2), uuid4()
+    with change(chain) as newest:
+        newest.forfeit(demand, Decimal(100), OFFICIAL, NOW)
+    with change(chain) as newest:
+        newest.lift_forfeit(demand, OFFICIAL, NOW)
+    assert read_years(chain) == [1200, 1200]
+
+
+def test_reduction_frees_only_the_unpaid_months() -> None:
+    chain = start(NOVEMBER_TO_FEBRUARY, 2)
+    with change(chain) as newest:
+        recalculate(newest, [400] * 4)
+    assert read_years(chain) == [1200, 800]
+
+
+@pytest.mark.parametrize(("months", "years"), [(2, [1200, 0]), (4, [1200, 1200])])
+def test_debt_of_a_successor_that_paid_from_the_earlier_budget_stays_there(months, years) -> None:
+    chain = start([600] * months, 0)
+    with change(chain) as newest:
+        pay(newest, [600, 600]).forfeit(uuid4(), Decimal(100), OFFICIAL, NOW)
+    assert read_years(chain) == read_years(succeed(chain, [600] * months)) == years
+
+
+@pytest.mark.parametrize("successors", [0, 1, 2])
+@pytest.mark.parametrize("budget", [BUDGET_2026, BUDGET_2027])
+@pytest.mark.parametrize(("returned", "years"), [(100, [1100, 1200]), (1300, [0, 1100])])
+def test_voluntary_return_frees_the_years_that_paid(successors, budget, returned, years) -> None:
+    chain = start(NOVEMBER_TO_FEBRUARY, 3, successors, budget)
+    with change(chain) as newest:
+        newest.record_repayment(Decimal(returned), OFFICIAL, NOW, is_voluntary=True)
+    assert read_years(chain) == years
+
+
+def test_voluntary_return_stays_in_its_year_after_a_reduction() -> None:
+    [entitlement] = chain = start(NOVEMBER_TO_FEBRUARY, 4, successors=0)
+    entitlement.record_repayment(Decimal(100), OFFICIAL, NOW, is_voluntary=True)
+    recalculate(entitlement, [400] * 4)
+    assert read_years(chain) == [1100, 1200]
