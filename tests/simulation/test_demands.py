@@ -213,7 +213,8 @@ async def test_voluntary_return_waits_until_a_successors_decision_is_final(offic
     await grant.do("file-report", "expertise A2")
     await grant.do("grant-service", "commission A2")
     path = f"{COMMISSION}/entitlements/{grant.player.world.cases['A2'].id}/returns"
-    refused = await office.send("official", "POST", path, json={"sum": "100", "voluntary": True})
+    official = grant.player.world.get_token("official", "benefit A2")
+    refused = await office.send(official, "POST", path, json={"sum": "100", "voluntary": True})
     assert refused.json()["code"] == "not-told-yet"
 
     await grant.do("notify", "notification A2")

@@ -1,6 +1,7 @@
 """Which year's budget holds a chain's debts and returns. The first case is granted in 2026, and pays 600 a month."""
 
 from contextlib import contextmanager
+from datetime import UTC
 from decimal import Decimal
 from uuid import uuid4
 
@@ -8,7 +9,18 @@ import pytest
 
 from services.commission.benefits.entitlement.budget_shares import keep_money_in_its_budget
 from services.commission.benefits.entitlement.rebalancing import add_reservations, rebalance_chain
-from tests.commission.entitlements import BUDGET_2026, BUDGET_2027, NOW, NUMBER, OFFICIAL, grant, pay, recalculate
+from shared.contracts.personal import Personal
+from tests.commission.entitlements import (
+    BUDGET_2026,
+    BUDGET_2027,
+    MONTHS,
+    NOW,
+    NUMBER,
+    OFFICIAL,
+    grant,
+    pay,
+    recalculate,
+)
 
 NOVEMBER_TO_FEBRUARY = [600] * 4
 
@@ -90,3 +102,38 @@ def test_voluntary_return_stays_in_its_year_after_a_reduction() -> None:
     entitlement.record_repayment(Decimal(100), OFFICIAL, NOW, is_voluntary=True)
     recalculate(entitlement, [400] * 4)
     assert read_years(chain) == [1100, 1200]
+
+
+@pytest.mark.parametrize("order", ["demand return lift undo", "return demand undo", "demand return undo"])
+def test_mistaken_return_by_the_bank_moves_no_money(order) -> None:
+    first, successor = chain = start(NOVEMBER_TO_FEBRUARY, 2)
+    demand, reason = uuid4(), Personal(person=OFFICIAL, text="Closed account")
+    steps = {
+        "demand": lambda: successor.forfeit(demand, Decimal(100), OFFICIAL, NOW),
+        "lift": lambda: successor.lift_forfeit(demand, OFFICIAL, NOW),
+        "return": lambda: first.record_payment_returned_by_bank(MONTHS[0], reason, OFFICIAL, NOW),
+        "undo": lambda: first.cancel_return(1, None, reason, OFFICIAL, NOW),
+    }
+    for step in order.split():
+        with change(chain):
+            steps[step]()
+    assert read_years(chain) == [1200, 1200]
+
+
+def test_voluntary_return_takes_no_month_from_a_repaid_debt() -> None:
+    chain = succeed(start(NOVEMBER_TO_FEBRUARY, 4, successors=0), [400] * 4)
+    with change(chain):
+        chain[0].record_repayment(Decimal(800), OFFICIAL, NOW)
+    with change(chain) as newest:
+        newest.record_repayment(Decimal(700), OFFICIAL, NOW, is_voluntary=True)
+    assert read_years(chain) == [100, 800]
+
+
+def test_year_that_paid_nothing_gets_nothing_back() -> None:
+    chain = succeed(start(NOVEMBER_TO_FEBRUARY, 1, successors=0), [800] * 4)
+    with change(chain) as newest:
+        newest.record_repayment(Decimal(100), OFFICIAL, NOW, is_voluntary=True)
+    with change(chain):
+        for entitlement in chain:
+            entitlement.stop_benefit("death", MONTHS[0], OFFICIAL, NOW, UTC)
+    assert read_years(chain) == [500, 0]

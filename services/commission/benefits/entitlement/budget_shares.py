@@ -4,18 +4,10 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import datetime
 from decimal import Decimal
-from typing import NamedTuple
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.monthly_sums import ZERO, deduct, take
 from services.commission.benefits.entitlement.reservations import BudgetSums, add_by_budget, negate
-
-
-class EarlierMoney(NamedTuple):
-    """What the cases before a successor have paid within its grant, and what they reserve outside it."""
-
-    within: BudgetSums
-    outside: BudgetSums
 
 
 @contextmanager
@@ -25,37 +17,38 @@ def keep_money_in_its_budget(chain: Sequence[Entitlement], at: datetime) -> Iter
     if len(chain) == 1 or not (len(budgets) > 1 or any(one.by_payment_year for one in chain)):
         yield
         return
-    before = [_sum_earlier_money(chain[:index]) for index in range(1, len(chain))]
+    before = [_sum_excess(chain[:index]) for index in range(1, len(chain))]
     yield
     uncredited: dict[str, Decimal] = {}
     for index, successor in enumerate(chain[1:], 1):
         uncredited = add_by_budget(uncredited, _spread_excess_returned_elsewhere(chain[index - 1]))
         if successor.budget and not successor.annulled:
-            reserved = _adjust_earlier_reservations(successor, before[index - 1], _sum_earlier_money(chain[:index]))
+            reserved = _adjust_earlier_reservations(successor, chain[:index], before[index - 1])
             returned = _take_from_earliest_budgets(uncredited, -successor.chain_share.voluntary_elsewhere)
             uncredited = add_by_budget(uncredited, negate(returned))
             successor.set_budget_share(reserved, returned, at)
 
 
-def _sum_earlier_money(earlier: Sequence[Entitlement]) -> EarlierMoney:
-    outside = add_by_budget(*(one.reservations_outside_grant for one in earlier))
-    return EarlierMoney(earlier[-1].transferable_reservations, outside)
+def _sum_excess(cases: Sequence[Entitlement]) -> BudgetSums:
+    """Return what each budget has paid beyond the grant, before repayments."""
+    return add_by_budget(*(one.spread_outside_grant(one.balance.beyond_grant) for one in cases))
 
 
-def _adjust_earlier_reservations(successor: Entitlement, old: EarlierMoney, new: EarlierMoney) -> dict[str, Decimal]:
-    """A payment that becomes a debt is reserved by the case that sent it, so the successor can no longer use that money."""
-    reserved = dict(successor.earlier_reservations)
-    within, outside = add_by_budget(new.within, negate(old.within)), add_by_budget(new.outside, negate(old.outside))
-    for budget in reserved:
-        gained, freed = within.get(budget, ZERO), -outside.get(budget, ZERO)
-        if gained * freed > 0:  # Otherwise money was sent or came back, instead of changing sides.
-            reserved[budget] = max(reserved[budget] + min(gained, freed, key=abs), ZERO)
-    return reserved
+def _adjust_earlier_reservations(
+    successor: Entitlement, earlier: Sequence[Entitlement], old_excess: BudgetSums
+) -> dict[str, Decimal]:
+    """A debt is reserved by the case that sent it, so the successor cannot use that money while it is one.
+
+    What the earlier cases have paid within the grant always stays in their budgets.
+    """
+    usable = add_by_budget(successor.earlier_reservations, old_excess, negate(_sum_excess(earlier)))
+    paid = earlier[-1].transferable_reservations
+    return {budget: max(usable[budget], paid.get(budget, ZERO), ZERO) for budget in successor.earlier_reservations}
 
 
 def _spread_excess_returned_elsewhere(entitlement: Entitlement) -> BudgetSums:
     """Return what each budget holds for the part of this case's excess that a successor's voluntary return settles."""
-    excess = entitlement.reserved_excess
+    excess = deduct(entitlement.balance.beyond_grant, entitlement.repaid_excess)
     rest = deduct(excess, take(excess, entitlement.chain_share.voluntary_elsewhere))
     return add_by_budget(entitlement.spread_outside_grant(excess), negate(entitlement.spread_outside_grant(rest)))
 

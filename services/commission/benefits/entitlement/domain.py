@@ -214,8 +214,8 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
             )
 
     def set_budget_share(self, reserved: dict[str, Decimal], returned: dict[str, Decimal], at: datetime) -> None:
-        has_first_debt = not self.keeps_debts_in_earlier_budgets and self.balance.beyond_grant
-        if has_first_debt or (reserved, returned) != (self.earlier_reservations, self.returned_by_budget):
+        is_first_debt = not self.keeps_debts_in_earlier_budgets and (self.balance.beyond_grant or self.repaid_amount)
+        if is_first_debt or (reserved, returned) != (self.earlier_reservations, self.returned_by_budget):
             if self.was_handed_over and not self.are_successors_entries_pinned:
                 self._record_successors_entries_pinned()
             self._record_budget_share_set(reserved, returned, at)

@@ -47,33 +47,26 @@ class EntitlementReservations(EntitlementBalance):
 
     @property
     def reservations(self) -> dict[str, Decimal]:
-        return add_by_budget(
-            {} if self.replaced_by else self.transferable_reservations, self.reservations_outside_grant
-        )
-
-    @property
-    def reservations_outside_grant(self) -> dict[str, Decimal]:
-        """What stays here when a successor takes the rest, such as a double payment or a refund."""
+        """What lies outside the grant, such as a double payment or a refund, stays here when a successor takes the rest."""
         if self.budget is None:
             return {}
-        balance, excess = self.balance, self.reserved_excess
+        balance = self.balance
+        excess = deduct(balance.beyond_grant, self.repaid_excess)
         other = balance.cost - balance.cost_within_grant - total(excess) + sum(self.returned_by_budget.values())
         freed = add_by_budget(self.returned_by_budget, self.withheld_by_budget)
-        return add_by_budget(self.spread_outside_grant(excess, other), negate(freed))
+        granted = {} if self.replaced_by else self.spread_over_budgets(balance.cost_within_grant)
+        return add_by_budget(granted, self.spread_outside_grant(excess, other), negate(freed))
 
     @property
     def repaid_excess(self) -> dict[date, Decimal]:
         """The money beyond the grant that this case's repayments have brought back."""
+        if not self.recorded_repayments:
+            return {}
         balance = self.balance
         repaid = balance.repaid - total(balance.refunded) - sum(self.returned_by_budget.values())
-        voluntary = take(balance.voluntary_excess, repaid)
-        return add(
-            voluntary, take(deduct(balance.beyond_grant, voluntary), repaid - total(voluntary), latest_first=True)
-        )
-
-    @property
-    def reserved_excess(self) -> dict[date, Decimal]:
-        return deduct(self.balance.beyond_grant, self.repaid_excess)
+        voluntary = take(balance.voluntary_excess, min(repaid, balance.voluntary))
+        debt = deduct(balance.beyond_grant, balance.voluntary_excess)
+        return add(voluntary, take(debt, repaid - total(voluntary), latest_first=True))
 
     def spread_outside_grant(self, excess: MonthlySums, other: Decimal = ZERO) -> dict[str, Decimal]:
         """Give each later year the excess of its months. The rest fills the other budgets after the grant itself."""

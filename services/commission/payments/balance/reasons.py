@@ -83,7 +83,9 @@ def explain_movements(case: Case, entitlement: Entitlement, balance: CaseBalance
     overpaid = deduct(balance.beyond_grant, add(balance.stopped, balance.voluntary_excess))
     # A successor may grant that money again, so the month need not be overpaid any more.
     given_back = (
-        cap(overpaid, deduct(balance.settled, add(balance.refunded, balance.voluntary_excess))) if balance.is_replaced else {}
+        cap(overpaid, deduct(balance.settled, add(balance.refunded, balance.voluntary_excess)))
+        if balance.is_replaced
+        else {}
     )
     yield from explain_sums("given-back", given_back)
     yield from explain_sums("overpaid", deduct(overpaid, given_back))
