@@ -71,7 +71,7 @@ class ExpertExamination(Aggregate):
         findings: ExpertFindings
         at: datetime
         salt: UUID | None = None
-        """Set for an examination that was opened without one. An opinion changes the text to sign anyway."""
+        """Set unless the examination has one already. An opinion changes the text to sign anyway."""
 
     class ConclusionSubmitted(Aggregate.Event):
         by: UUID

@@ -1,7 +1,6 @@
 """Builds a new expert examination when a case reaches an `examine` step."""
 
 from datetime import datetime
-from uuid import uuid4
 
 from services.expertise.conclusion import CriterionPointRange
 from services.expertise.domain import ExpertExamination
@@ -20,7 +19,6 @@ def build_new_expert_examination(case: Case, open_step: OpenStep, now: datetime)
         get_examined_document_hashes(case),
         get_criterion_point_ranges(case),
         at,
-        salt=uuid4(),
     )
 
 

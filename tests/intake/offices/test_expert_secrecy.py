@@ -52,7 +52,7 @@ def test_digest_cannot_be_rebuilt_from_the_right_expert_and_findings() -> None:
     findings = ExpertFindings(points={s.criterion: 0 for s in real.scales}, recommended=False, words=personal("No"))
     for examination in (real, guess):
         examination.assign_experts((EXPERT,), EXPERT, AT)
-        examination.give_opinion(EXPERT, findings, AT)
+        examination.give_opinion(EXPERT, findings, AT, salt=uuid4())
         examination.file_conclusion(EXPERT, findings, AT)
     assert real.conclusions[0].digest != guess.conclusions[0].digest
 

@@ -740,6 +740,7 @@ class TestFilesDuringAnExamination:
         shown = {frame.attrib["src"][-64:] for frame in page.select("#documents iframe")}
         await page.submit()
         signed = json.loads((await get_expertise(case))["conclusions"][0]["text"])
+        assert UUID(signed["salt"]).version == 4
         assert set(signed["materials"]) == shown == {*first, new}
         assert signed["opinions"][lead]["materials"] == first
         assert signed["conclusion"] == POSITIVE_FINDINGS | build_max_points(case)
