@@ -23,6 +23,7 @@ from tests.commission.entitlements import (
 )
 
 NOVEMBER_TO_FEBRUARY = [600] * 4
+REASON = Personal(person=OFFICIAL, text="Closed account")
 
 
 @contextmanager
@@ -107,12 +108,12 @@ def test_voluntary_return_stays_in_its_year_after_a_reduction() -> None:
 @pytest.mark.parametrize("order", ["demand return lift undo", "return demand undo", "demand return undo"])
 def test_mistaken_return_by_the_bank_moves_no_money(order) -> None:
     first, successor = chain = start(NOVEMBER_TO_FEBRUARY, 2)
-    demand, reason = uuid4(), Personal(person=OFFICIAL, text="Closed account")
+    demand = uuid4()
     steps = {
         "demand": lambda: successor.forfeit(demand, Decimal(100), OFFICIAL, NOW),
         "lift": lambda: successor.lift_forfeit(demand, OFFICIAL, NOW),
-        "return": lambda: first.record_payment_returned_by_bank(MONTHS[0], reason, OFFICIAL, NOW),
-        "undo": lambda: first.cancel_return(1, None, reason, OFFICIAL, NOW),
+        "return": lambda: first.record_payment_returned_by_bank(MONTHS[0], REASON, OFFICIAL, NOW),
+        "undo": lambda: first.cancel_return(1, None, REASON, OFFICIAL, NOW),
     }
     for step in order.split():
         with change(chain):
@@ -137,3 +138,44 @@ def test_year_that_paid_nothing_gets_nothing_back() -> None:
         for entitlement in chain:
             entitlement.stop_benefit("death", MONTHS[0], OFFICIAL, NOW, UTC)
     assert read_years(chain) == [500, 0]
+
+
+def test_refund_costs_nothing_in_the_year_that_got_the_repayment() -> None:
+    chain = start(NOVEMBER_TO_FEBRUARY, 4)
+    with change(chain) as newest:
+        recalculate(newest, [600, 600, 100, 100])
+    with change(chain):
+        chain[0].record_repayment(Decimal(1000), OFFICIAL, NOW)
+    assert read_years(chain) == [1200, 200]
+    with change(chain) as newest:
+        recalculate(newest, NOVEMBER_TO_FEBRUARY)
+    assert read_years(chain) == [1200, 1200]
+
+
+def test_voluntary_return_counts_once_beside_a_repayment_that_is_due_again() -> None:
+    [first] = chain = start(NOVEMBER_TO_FEBRUARY, 4, successors=0)
+    recalculate(first, [600, 600, 100, 100]).record_repayment(Decimal(1000), OFFICIAL, NOW)
+    with change(chain := succeed(chain, NOVEMBER_TO_FEBRUARY)) as newest:
+        newest.record_repayment(Decimal(700), OFFICIAL, NOW, is_voluntary=True)
+    assert read_years(chain) == [500, 1200]
+
+
+def test_repayment_follows_a_payment_that_counts_for_another_year() -> None:
+    """All 2,400 tenge come back, so neither year holds anything."""
+    [first] = chain = start(NOVEMBER_TO_FEBRUARY, 4, successors=0)
+    recalculate(first, [600, 600, 100, 100]).record_repayment(Decimal(1000), OFFICIAL, NOW)
+    with change(chain := succeed(chain, [400] * 4, BUDGET_2026)) as newest:
+        newest.record_repayment(Decimal(1400), OFFICIAL, NOW, is_voluntary=True)
+    with change(chain):
+        for entitlement in chain:
+            entitlement.stop_benefit("death", MONTHS[0], OFFICIAL, NOW, UTC)
+    assert read_years(chain) == [0, 0]
+
+
+def test_double_payment_is_charged_to_the_year_that_sent_it() -> None:
+    [first] = chain = start(NOVEMBER_TO_FEBRUARY, 2, successors=0)
+    first.record_payment_returned_by_bank(MONTHS[0], REASON, OFFICIAL, NOW, was_skipped=True)
+    pay(first, [600])
+    with change(chain := succeed(chain, NOVEMBER_TO_FEBRUARY)):
+        first.cancel_return(1, None, REASON, OFFICIAL, NOW)
+    assert read_years(chain) == [1800, 1200]

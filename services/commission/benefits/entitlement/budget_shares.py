@@ -6,7 +6,8 @@ from datetime import datetime
 from decimal import Decimal
 
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.monthly_sums import ZERO, deduct, take
+from services.commission.benefits.entitlement.monthly_sums import ZERO, deduct
+from services.commission.benefits.entitlement.rebalancing import add_reservations
 from services.commission.benefits.entitlement.reservations import BudgetSums, add_by_budget, negate
 
 
@@ -19,14 +20,35 @@ def keep_money_in_its_budget(chain: Sequence[Entitlement], at: datetime) -> Iter
         return
     before = [_sum_excess(chain[:index]) for index in range(1, len(chain))]
     yield
+    granted = [entitlement for entitlement in chain if not entitlement.annulled]
+    _set_budget_shares(granted, before, at)
+    _limit_repayments_to_what_was_paid(granted, at)
+
+
+def _set_budget_shares(chain: Sequence[Entitlement], old_excess: Sequence[BudgetSums], at: datetime) -> None:
+    first = chain[0]
+    if first.by_payment_year and first.chain_share.repaid_elsewhere < 0:  # The event lets it free the later years.
+        first.set_budget_share({}, {}, at)
     uncredited: dict[str, Decimal] = {}
     for index, successor in enumerate(chain[1:], 1):
         uncredited = add_by_budget(uncredited, _spread_excess_returned_elsewhere(chain[index - 1]))
-        if successor.budget and not successor.annulled:
-            reserved = _adjust_earlier_reservations(successor, chain[:index], before[index - 1])
+        if successor.budget:
+            reserved = _adjust_earlier_reservations(successor, chain[:index], old_excess[index - 1])
             returned = _take_from_earliest_budgets(uncredited, -successor.chain_share.voluntary_elsewhere)
             uncredited = add_by_budget(uncredited, negate(returned))
             successor.set_budget_share(reserved, returned, at)
+
+
+def _limit_repayments_to_what_was_paid(chain: Sequence[Entitlement], at: datetime) -> None:
+    """A successor may count a payment for a month of another year. Its repayment must then follow it."""
+    newest = chain[-1]
+    if not (newest.budget and any(one.repayment_count for one in chain)):
+        return
+    reserved = add_by_budget(add_reservations(chain), newest.moved_repayments)
+    gained = _take_from_earliest_budgets(reserved, sum((max(-one, ZERO) for one in reserved.values()), ZERO))
+    lost = _take_from_earliest_budgets(negate(reserved), sum(gained.values(), ZERO))
+    if (moved := gained | negate(lost)) != newest.moved_repayments:
+        newest.move_repayments(moved, at)
 
 
 def _sum_excess(cases: Sequence[Entitlement]) -> BudgetSums:
@@ -49,7 +71,7 @@ def _adjust_earlier_reservations(
 def _spread_excess_returned_elsewhere(entitlement: Entitlement) -> BudgetSums:
     """Return what each budget holds for the part of this case's excess that a successor's voluntary return settles."""
     excess = deduct(entitlement.balance.beyond_grant, entitlement.repaid_excess)
-    rest = deduct(excess, take(excess, entitlement.chain_share.voluntary_elsewhere))
+    rest = entitlement.unrepaid_excess
     return add_by_budget(entitlement.spread_outside_grant(excess), negate(entitlement.spread_outside_grant(rest)))
 
 

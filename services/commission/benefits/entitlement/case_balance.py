@@ -36,6 +36,11 @@ class ChainShare(NamedTuple):
     forgiven_elsewhere: MonthlySums = NO_SUMS
     voluntary_elsewhere: Decimal = ZERO
 
+    @property
+    def returned_elsewhere(self) -> Decimal:
+        """The money that other cases' voluntary returns bring to this one."""
+        return max(min(self.voluntary_elsewhere, self.repaid_elsewhere), ZERO)
+
 
 @dataclass(frozen=True)
 class CaseBalance:

@@ -116,6 +116,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         self.write_off_count = 0
         self.forfeits = {}
         self.returned_by_budget = {}
+        self.moved_repayments = {}
         self.keeps_debts_in_their_years = False
         self.keeps_debts_in_earlier_budgets = False
         self.last_settled_month = None
@@ -345,7 +346,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
     @event(EntitlementEvents.GrantAnnulled)
     def annul_grant(self) -> None:
         self.granted_sums, self.annulled = {}, True
-        self.earlier_reservations = {}
+        self.earlier_reservations, self.moved_repayments = {}, {}
         self.chain_share = ChainShare()
 
     @event(EntitlementEvents.PaymentsBeforeTakeoverCounted)
@@ -395,6 +396,10 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
     ) -> None:
         self.earlier_reservations, self.returned_by_budget = reserved, returned
         self.keeps_debts_in_earlier_budgets = True
+
+    @event(EntitlementEvents.RepaymentsMoved)
+    def move_repayments(self, sums: dict[str, Decimal], at: datetime) -> None:
+        self.moved_repayments = sums
 
     @event(EntitlementEvents.DebtLeftUnclaimed)
     def leave_debt_unclaimed(self, sums: dict[date, Decimal], at: datetime) -> None:

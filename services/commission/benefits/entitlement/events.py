@@ -104,10 +104,16 @@ class EntitlementEvents:
         voluntary_elsewhere: Annotated[Decimal, Sensitive(ZERO)] = ZERO
 
     class BudgetShareSet(Aggregate.Event, SensitiveModel):
-        """Sets a successor's `earlier_reservations` and `returned_by_budget`. Its cost stays the same."""
+        """Sets `earlier_reservations` and `returned_by_budget`. The benefit's cost stays the same."""
 
         reserved: Annotated[dict[str, Decimal], Sensitive({})]
         returned: Annotated[dict[str, Decimal], Sensitive({})]
+        at: datetime
+
+    class RepaymentsMoved(Aggregate.Event, SensitiveModel):
+        """Sets `moved_repayments`, whose sums add up to zero."""
+
+        sums: Annotated[dict[str, Decimal], Sensitive({})]
         at: datetime
 
     class DebtLeftUnclaimed(Aggregate.Event, SensitiveModel):

@@ -28,6 +28,7 @@ class EntitlementReservations(EntitlementBalance):
 
     - `earlier_reservations`: what this benefit may use of the money that cancelled decisions reserved.
     - `returned_by_budget`: this case's voluntary returns of money that earlier cases sent.
+    - `moved_repayments`: how much more, or less, of the chain's repayments each budget gets.
     - `withheld_by_budget`: what each budget did not have to send, because it was withheld.
     - `keeps_debts_in_their_years`, `keeps_debts_in_earlier_budgets`: earlier releases charged every debt to `budget`.
     """
@@ -36,6 +37,7 @@ class EntitlementReservations(EntitlementBalance):
     by_payment_year: bool
     earlier_reservations: dict[str, Decimal]
     returned_by_budget: dict[str, Decimal]
+    moved_repayments: dict[str, Decimal]
     withheld_by_budget: dict[str, Decimal]
     keeps_debts_in_their_years: bool
     keeps_debts_in_earlier_budgets: bool
@@ -53,7 +55,7 @@ class EntitlementReservations(EntitlementBalance):
         balance = self.balance
         excess = deduct(balance.beyond_grant, self.repaid_excess)
         other = balance.cost - balance.cost_within_grant - total(excess) + sum(self.returned_by_budget.values())
-        freed = add_by_budget(self.returned_by_budget, self.withheld_by_budget)
+        freed = add_by_budget(self.returned_by_budget, self.moved_repayments, self.withheld_by_budget)
         granted = {} if self.replaced_by else self.spread_over_budgets(balance.cost_within_grant)
         return add_by_budget(granted, self.spread_outside_grant(excess, other), negate(freed))
 
@@ -64,21 +66,32 @@ class EntitlementReservations(EntitlementBalance):
             return {}
         balance = self.balance
         repaid = balance.repaid - total(balance.refunded) - sum(self.returned_by_budget.values())
-        voluntary = take(balance.voluntary_excess, min(repaid, balance.voluntary))
+        own_part = total(balance.voluntary_excess) - balance.share.returned_elsewhere
+        voluntary = take(balance.voluntary_excess, min(repaid, own_part))
         debt = deduct(balance.beyond_grant, balance.voluntary_excess)
         return add(voluntary, take(debt, repaid - total(voluntary), latest_first=True))
 
+    @property
+    def unrepaid_excess(self) -> dict[date, Decimal]:
+        """It also leaves out what other cases' voluntary returns have brought back."""
+        excess = deduct(self.balance.beyond_grant, self.repaid_excess)
+        return deduct(excess, take(excess, self.chain_share.returned_elsewhere))
+
     def spread_outside_grant(self, excess: MonthlySums, other: Decimal = ZERO) -> dict[str, Decimal]:
-        """Give each later year the excess of its months. The rest fills the other budgets after the grant itself."""
+        """Give each later year the excess of its months. The rest fills the other budgets after the grant itself.
+
+        `other` is negative for repayments that are no longer owed here. They free the grant's last budgets.
+        """
         if self.budget is None or not (excess or other):
             return {}
-        shares = add_by_budget({self.budget: total(excess) + other}, self.move_to_later_budgets(excess))
+        shares = add_by_budget({self.budget: total(excess)}, self.move_to_later_budgets(excess))
         if not self.keeps_debts_in_earlier_budgets:
-            return shares
-        granted = self.transferable_reservations
-        start = sum((amount for budget, amount in granted.items() if not self._is_later_budget(budget)), ZERO)
-        end = start + shares.pop(self.budget)
-        return add_by_budget(shares, self._fill_budgets(end), negate(self._fill_budgets(start)))
+            return add_by_budget(shares, {self.budget: other})
+        kept = self.spread_over_budgets(self.balance.cost_within_grant + min(other, ZERO))
+        shares = add_by_budget(shares, kept, {self.budget: max(other, ZERO)})
+        later = {budget: amount for budget, amount in shares.items() if self._is_later_budget(budget)}
+        filled = self._fill_budgets(sum(shares.values(), ZERO) - sum(later.values()))
+        return add_by_budget(later, filled, negate(self.transferable_reservations))
 
     def move_to_later_budgets(self, beyond_grant: MonthlySums) -> dict[str, Decimal]:
         """Return the changes that take these sums from this benefit's budget to those of the years that paid them."""

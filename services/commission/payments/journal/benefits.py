@@ -3,8 +3,8 @@
 from collections import deque
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from datetime import date
 from decimal import Decimal
+from functools import partial
 from itertools import pairwise
 from uuid import UUID
 
@@ -148,10 +148,11 @@ class _Replay:
         """Return the entitlement's own part of its chain. What it counts as paid before, the earlier ones have posted."""
         entitlement = self.entitlement
         own = entitlement.balance
-        returned = _name_funds(entitlement.returned_by_budget)
+        returned = add_sums(_name_funds(entitlement.returned_by_budget), _name_funds(entitlement.moved_repayments))
+        returned_elsewhere = own.share.returned_elsewhere if own.is_replaced else ZERO
         balance = Balance(
             due=total(own.due),
-            sent=total(own.paid) + total(own.refunded),
+            sent=total(own.paid) + total(own.refunded) - returned_elsewhere,
             paid=_add_up(part.sum for part in entitlement.unreturned_payments if part.ordinal in self.confirmed),
             owed=total(own.owed),
             repaid=own.repaid - _add_up(returned.values()),
@@ -175,8 +176,7 @@ class _Replay:
 
     def _place_debts_in_their_years(self, position: Position) -> Position:
         own = self.entitlement.balance
-        repaid = self.entitlement.repaid_excess
-        unrepaid = deduct(own.beyond_grant, repaid)
+        repaid, unrepaid = self.entitlement.repaid_excess, self.entitlement.unrepaid_excess
         months_by_kind = {
             "committed": repaid,
             "repaid": repaid,
@@ -194,17 +194,21 @@ class _Replay:
         own = entitlement.balance
         confirmed = [part for part in entitlement.unreturned_payments if part.ordinal in self.confirmed]
         paid = group_by_month((part.month, part.sum - part.refund) for part in confirmed)
-        due = self._split_months(own.gaps, deduct(entitlement.charged_sum_by_month, own.gaps), total(own.refund))
+        due_months = entitlement.split_months_over_budgets(own.gaps, deduct(entitlement.charged_sum_by_month, own.gaps))
+        due_refund = self._spread_refund(total(own.refund), after=total(own.refunded))
+        paid_months = entitlement.split_months_over_budgets(paid, own.share.earlier)
+        paid_refund = self._spread_refund(_add_up(part.refund for part in confirmed), after=ZERO)
         return {
             **position,
-            "sent": add_sums(position["committed"], due, -1),
-            "paid": self._split_months(paid, own.share.earlier, _add_up(part.refund for part in confirmed)),
+            "sent": add_sums(position["committed"], add_sums(_name_funds(due_months), due_refund), -1),
+            "paid": add_sums(_name_funds(paid_months), paid_refund),
         }
 
-    def _split_months(self, sums: Mapping[date, Decimal], before: Mapping[date, Decimal], refund: Decimal) -> Sums:
-        assert self.entitlement.budget
-        months = self.entitlement.split_months_over_budgets(sums, before)
-        return add_sums(_name_funds(months), _name_funds({self.entitlement.budget: refund}))
+    def _spread_refund(self, refund: Decimal, after: Decimal) -> Sums:
+        if not refund:
+            return {}
+        spread = partial(self.entitlement.spread_outside_grant, self.entitlement.balance.beyond_grant)
+        return add_sums(_name_funds(spread(after + refund)), _name_funds(spread(after)), -1)
 
     def _calculate_cost(self) -> Sums:
         """Return what the chain costs each fund up to this entitlement, as if no successor had taken it over."""
