@@ -255,6 +255,8 @@ class Chain:
     def _find_spared(self, stop: Stop) -> Counter[date]:
         """Even a claiming stop spares the earlier months of a monthly predecessor."""
         spared = Counter({slot: total for slot, total in self.sent.items() if ONCE < slot < stop.month})
+        if ONCE not in self.granted:  # Those months are a monthly successor's own.
+            spared.clear()
         in_time = sum((payment.kept for payment in self.payments.values() if payment.day <= stop.day), Counter())
         del in_time[REFUND]
         if stop in self.claiming:
