@@ -48,3 +48,11 @@ def test_return_stored_without_its_mark_keeps_the_write_off_that_followed() -> N
     entitlement.trigger_event(Entitlement.DebtWrittenOff, sums=by_month([300, 100]), reason=reason, by=OFFICIAL, at=NOW)
     status = entitlement.payment_status
     assert (status.owed, status.written_off, status.given_back) == ("0.00", "400.00", "100.00")
+
+
+def test_monthly_successor_does_not_claim_a_refunded_return() -> None:
+    """900 are kept of a one-time 1,000. The successor grants 1,200, less the 100 that were given up."""
+    sent = {"paid": build_sums(900), "refunded": build_sums(100)}
+    first = CaseBalance(build_sums(1000), build_sums(1000), DECEMBER, is_one_time=True, **sent, **RETURNED)
+    successor = CaseBalance(build_sums(600, 600), build_sums(600, 600), DECEMBER, forfeited=Decimal(100))
+    assert [(case.owed, case.due) for case in balance_chain([first, successor])] == [({}, {}), ({}, {JANUARY: 200})]

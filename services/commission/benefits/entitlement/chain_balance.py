@@ -124,7 +124,12 @@ def _place_payments(cases: Sequence[CaseBalance]) -> list[_Placed]:
 
 
 def _sum_cuts_by_successors(cases: Sequence[CaseBalance]) -> MonthlySums:
-    return add(*(deduct(add(old.granted, old.credited), new.decided) for old, new in pairwise(cases)))
+    """A periodic successor cuts all of a one-time sum, even if it has a payment in the same month."""
+    cuts: MonthlySums = {}
+    for old, new in pairwise(cases):
+        continued = {} if old.is_one_time and not new.is_one_time else new.decided
+        cuts = add(cuts, deduct(add(old.granted, old.credited), continued))
+    return cuts
 
 
 def _allow_what_is_kept(case: CaseBalance, earlier: MonthlySums, kept: MonthlySums) -> CaseBalance:
