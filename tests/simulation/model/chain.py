@@ -202,7 +202,7 @@ class Chain:
     def was_paid_in_full_by(self, day: date) -> bool:
         sent = sum((payment.kept for payment in self.payments.values() if payment.day <= day), Counter())
         given_back = sum(self._sum_given_back_of_money_sent_by(decision.case, day) for decision in self.decisions)
-        kept = sent.total() - sent[REFUND] - given_back
+        kept = sent.total() - sent[REFUND] - min(given_back, self.given_up.total())  # The rest is refunded.
         return ONCE in self.granted and kept >= self.granted.total() - self.forfeits.total()
 
     def _sum_given_back_of_money_sent_by(self, case: str, day: date) -> Decimal:
