@@ -322,7 +322,8 @@ class Chain:
     def let_write_offs_lapse(self, before: "Chain") -> None:
         """A write-off forgives only the excess that there was before a change, or that a mistake may have hidden."""
         needed = before._take_back(before.unconfirmed).forgivable
-        slots = self.excess - before.excess
+        slots = (self.excess - self.given_up) - (before.excess - before.given_up)
+        slots |= self.excess - before.excess
         if self.sent != before.sent:
             needed += sum((payment.returned for payment in before.payments.values()), Counter())
             slots = self.sent + before.sent
