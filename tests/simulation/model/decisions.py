@@ -69,7 +69,7 @@ class Decider:
             elif sum(decision.sums.values()) < promised:
                 raise Objection("a successor cannot give less")
         if before and before.changes:
-            self._note_overlooked_changes(decision, before)
+            decision.overlooked = self.find_overlooked_months(decision, before)
         decision.first_sums = +Counter(decision.sums)
         if not decision.first_sums:
             raise Objection("no payment is left")
@@ -91,13 +91,15 @@ class Decider:
             decision.provisional.discard(last)
             decision.kept_sums[last] = decision.sums[last]
 
-    def _note_overlooked_changes(self, decision: Decision, before: Decision) -> None:
+    def find_overlooked_months(self, decision: Decision, before: Decision) -> set[date]:
         """A successor need not repeat a quashed reduction."""
         quashed = [before.changes[key][0] for key in before.changes if key in self.chain.quashed_reductions]
+        months = set()
         for month in decision.sums:
             people = set(_take_changes_back(before.get_family(month), month, quashed).people)
             if set(before.families[ONCE].people) == set(decision.families[ONCE].people) != people:
-                decision.overlooked.add(month)
+                months.add(month)
+        return months
 
     def _grant_fixed_sum(self, decision: Decision, body: dict[str, Any], today: date) -> None:
         rivals = self.list_rivals(decision, decision.get_people(ONCE))

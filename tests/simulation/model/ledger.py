@@ -5,6 +5,7 @@ from copy import deepcopy
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
+from itertools import pairwise
 from typing import Any
 
 from tests.simulation.model import law
@@ -365,6 +366,9 @@ class Ledger:
     def quash_reduction(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
         chain.quashed_reductions |= chain.contested[fact.body["complaint"]]
+        for before, successor in pairwise(chain.decisions):
+            if successor.overlooked and before.case == fact.case != successor.case:
+                successor.overlooked &= self.build_decider(chain).find_overlooked_months(successor, before)
 
     def quash(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
