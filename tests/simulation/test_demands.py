@@ -212,6 +212,7 @@ async def test_voluntary_return_waits_until_a_successors_decision_is_final(offic
     await grant.win_complaint()
     await grant.do("file-report", "expertise A2")
     await grant.do("grant-service", "commission A2")
+    assert not await grant.attempt("record-voluntary-return", "benefit A2", sum="100")
     path = f"{COMMISSION}/entitlements/{grant.player.world.cases['A2'].id}/returns"
     official = grant.player.world.get_token("official", "benefit A2")
     refused = await office.send(official, "POST", path, json={"sum": "100", "voluntary": True})
