@@ -1597,7 +1597,7 @@ class Commitment(TypedDict):
 
 @final
 class UnsettledChain(TypedDict):
-    finding: Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled", "wrong-balance", "claimed-without-ground", "granted-above-proposal"]
+    finding: Literal["stopped-in-part", "two-accounts", "sent-too-much", "successor-annulled", "wrong-balance", "wrong-year", "claimed-without-ground", "granted-above-proposal"]
     application: str
     number: str
 

@@ -46,6 +46,9 @@ def grant(what: str, case: str = "A") -> str:
 PAID_IN_TWO_YEARS = DECEMBER + REGISTER + grant("four-months") + PAY + "- {do: wait, enter: {days: 40}}\n" + PAY
 SUCCESSOR_OF_TWO_YEARS = POLICY_ON + PAID_IN_TWO_YEARS + CANCEL + grant("four-months", "A2")
 RETURN_OF_JANUARY = "- {do: bank, nth: 1, enter: {outcome: returned}}\n"
+JANUARY_SENT_TWICE = (
+    RETURN_OF_JANUARY + "- {do: choose-cash, at: benefit A}\n" + PAY + "- {do: undo-sent-back, at: benefit A}\n"
+)
 
 
 async def play(office: Office, text: str) -> History:
@@ -143,6 +146,22 @@ class TestBudgetYears:
             await go_on(history, f"- {{do: {move}}}")
             assert await read_years(office, "repaid") == repaid
             assert {figure: await read_years(office, figure) for figure in unchanged} == unchanged
+        await inspect_installation(history.player.world)
+
+    async def test_official_corrects_the_year_of_an_earlier_releases_double_payment(
+        self, office: Office, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        async def read_findings() -> list[str]:
+            statement = await office.find("official", f"{COMMISSION}/payments/{PROVIDER}/statement", year=2027)
+            return [one["finding"] for one in statement["unsettled"]]
+
+        with monkeypatch.context() as earlier_release:
+            earlier_release.setattr(Entitlement, "charge_debts_to_paying_budgets", lambda *_: None)
+            history = await play(office, POLICY_ON + PAID_IN_TWO_YEARS + JANUARY_SENT_TWICE)
+        assert (await read_years(office, "owed"), "wrong-year" in await read_findings()) == ([8650, 0], True)
+        await go_on(history, "- {do: correct-balance, at: benefit A}")
+        assert (await read_years(office, "owed"), "wrong-year" in await read_findings()) == ([0, 8650], False)
+        assert await read_years(office, "sent") == [8650, 17300]
         await inspect_installation(history.player.world)
 
     async def test_entries_that_an_earlier_release_has_moved_stay_where_they_are(

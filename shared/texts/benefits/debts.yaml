@@ -28,9 +28,9 @@ commands:
   correct-balance:
     title: {kk: "Бұрынғы нұсқаның есебін түзету", ru: "Исправить расчёт прежней версии", en: "Correct an earlier release's balance"}
     effect:
-      kk: "Жетпеген ақша төленуге тиіс болады. Ескерілмеген борыш талап етіледі, алушыға себебі хабарланады. Оны кейін есептен шығаруға болады."
-      ru: "Недоплата станет суммой к выплате. Неучтённый долг будет предъявлен, получателю сообщат причину. Затем его можно списать."
-      en: "An underpayment becomes due. An overlooked debt is claimed, and the recipient is told why. It can then be written off."
+      kk: "Жетпеген ақша төленуге тиіс болады. Ескерілмеген борыш талап етіледі, алушыға себебі хабарланады. Оны кейін есептен шығаруға болады. Артық төлем оны төлеген жылдың бюджетіне жатқызылады."
+      ru: "Недоплата станет суммой к выплате. Неучтённый долг будет предъявлен, получателю сообщат причину. Затем его можно списать. Переплата будет отнесена к бюджету, из которого выплачена."
+      en: "An underpayment becomes due. An overlooked debt is claimed, and the recipient is told why. It can then be written off. An overpayment is charged to the budget that paid it."
     done: {kk: "Есеп түзетілді", ru: "Расчёт исправлен", en: "The balance is corrected"}
     fields:
       reason: {title: {kk: "Себебі", ru: "Причина", en: "Why"}}

@@ -9,6 +9,7 @@ import pytest
 
 from services.commission.benefits.entitlement.budget_shares import keep_money_in_its_budget
 from services.commission.benefits.entitlement.rebalancing import add_reservations, rebalance_chain
+from services.commission.benefits.entitlement.succession import take_over_chain
 from shared.contracts.personal import Personal
 from tests.commission.entitlements import (
     BUDGET_2026,
@@ -17,6 +18,7 @@ from tests.commission.entitlements import (
     NOW,
     NUMBER,
     OFFICIAL,
+    build_benefit,
     grant,
     pay,
     recalculate,
@@ -34,8 +36,9 @@ def change(chain):
 
 
 def succeed(chain, sums, budget=BUDGET_2027):
-    earlier, successor = chain[-1], grant(sums, budget)
-    successor.take_over(earlier.transferable_reservations, {}, NOW, earlier.forfeits)
+    earlier = chain[-1]
+    successor = grant(sums, budget, by_payment_year=earlier.by_payment_year)
+    take_over_chain(successor, chain, NOW)
     with change([*chain, successor]):
         earlier.hand_over(successor.application, NUMBER, NOW)
     return [*chain, successor]
@@ -179,3 +182,49 @@ def test_double_payment_is_charged_to_the_year_that_sent_it() -> None:
     with change(chain := succeed(chain, NOVEMBER_TO_FEBRUARY)):
         first.cancel_return(1, None, REASON, OFFICIAL, NOW)
     assert read_years(chain) == [1800, 1200]
+
+
+def test_double_payment_of_a_later_year_is_charged_to_that_year() -> None:
+    [only] = chain = start(NOVEMBER_TO_FEBRUARY, 3, successors=0)
+    only.record_payment_returned_by_bank(MONTHS[2], REASON, OFFICIAL, NOW, was_skipped=True)
+    pay(only, [0, 0, 600])
+    with change(chain):
+        only.cancel_return(1, None, REASON, OFFICIAL, NOW)
+    assert read_years(chain) == [1200, 1800]
+
+
+@pytest.mark.parametrize(
+    ("successors", "reduced", "stored"),
+    [(0, [600, 600, 100, 100], [2200, 200]), (1, [100] * 4, [400, 2000])],
+)
+def test_any_change_corrects_the_years_of_an_earlier_release(successors, reduced, stored) -> None:
+    chain = start(NOVEMBER_TO_FEBRUARY, 0, successors)
+    newest = pay(chain[-1], NOVEMBER_TO_FEBRUARY)
+    newest._record_benefit_recalculated(build_benefit(reduced), OFFICIAL, NOW, False, False)
+    assert (read_years(chain), newest.has_debt_in_wrong_budget) == (stored, True)
+    with change(chain):
+        pass
+    assert (read_years(chain), newest.has_debt_in_wrong_budget) == ([1200, 1200], False)
+
+
+def test_raise_after_a_smaller_successor_takes_nothing_from_the_closed_year() -> None:
+    chain = succeed([pay(grant(NOVEMBER_TO_FEBRUARY, by_payment_year=False), [600])], [400] * 4)
+    assert read_years(chain) == [1600, 0]
+    assert read_years(succeed(chain, [800] * 4)) == [1600, 1600]
+
+
+@pytest.mark.parametrize(("by_payment_year", "years"), [(True, [1100, 1200]), (False, [2300, 0])])
+def test_voluntary_return_frees_the_first_year_under_either_policy(by_payment_year, years) -> None:
+    first = pay(grant(NOVEMBER_TO_FEBRUARY, by_payment_year=by_payment_year), [600, 600])
+    with change(chain := succeed([first], NOVEMBER_TO_FEBRUARY)) as newest:
+        newest.record_repayment(Decimal(100), OFFICIAL, NOW, is_voluntary=True)
+    assert read_years(chain) == years
+
+
+def test_voluntary_return_frees_the_year_of_an_unpaid_raise() -> None:
+    """The budget of 2027 pays the raise of November, the month for which the return counts."""
+    chain = succeed(start(NOVEMBER_TO_FEBRUARY, 2, successors=0), [800] * 4)
+    assert read_years(chain) == [1200, 2000]
+    with change(chain) as newest:
+        newest.record_repayment(Decimal(100), OFFICIAL, NOW, is_voluntary=True)
+    assert read_years(chain) == [1200, 1900]

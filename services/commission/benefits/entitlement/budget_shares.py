@@ -6,7 +6,7 @@ from datetime import datetime
 from decimal import Decimal
 
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.monthly_sums import ZERO, deduct
+from services.commission.benefits.entitlement.monthly_sums import ZERO, deduct, take
 from services.commission.benefits.entitlement.rebalancing import add_reservations
 from services.commission.benefits.entitlement.reservations import BudgetSums, add_by_budget, negate
 
@@ -15,26 +15,33 @@ from services.commission.benefits.entitlement.reservations import BudgetSums, ad
 def keep_money_in_its_budget(chain: Sequence[Entitlement], at: datetime) -> Iterator[None]:
     """The block may change any entitlement, and must leave the chain balanced."""
     budgets = {budget for one in chain for budget in (one.budget, *one.earlier_reservations)}
-    if len(chain) == 1 or not (len(budgets) > 1 or any(one.by_payment_year for one in chain)):
+    if len(budgets) == 1 and not any(one.by_payment_year for one in chain):
         yield
         return
+    _charge_debts_to_paying_budgets(chain, at)
     before = [_sum_excess(chain[:index]) for index in range(1, len(chain))]
     yield
     granted = [entitlement for entitlement in chain if not entitlement.annulled]
-    _set_budget_shares(granted, before, at)
-    _limit_repayments_to_what_was_paid(granted, at)
+    _charge_debts_to_paying_budgets(granted, at)
+    if len(chain) > 1:
+        _set_budget_shares(granted, before, at)
+        _limit_repayments_to_what_was_paid(granted, at)
+
+
+def _charge_debts_to_paying_budgets(chain: Sequence[Entitlement], at: datetime) -> None:
+    for one in chain:
+        frees_later_years = one.by_payment_year and one.chain_share.repaid_elsewhere < 0
+        if one.has_debt_in_wrong_budget or (frees_later_years and not one.charges_debts_to_earlier_budgets):
+            one.charge_debts_to_paying_budgets(at)
 
 
 def _set_budget_shares(chain: Sequence[Entitlement], old_excess: Sequence[BudgetSums], at: datetime) -> None:
-    first = chain[0]
-    if first.by_payment_year and first.chain_share.repaid_elsewhere < 0:  # The event lets it free the later years.
-        first.set_budget_share({}, {}, at)
     uncredited: dict[str, Decimal] = {}
     for index, successor in enumerate(chain[1:], 1):
         uncredited = add_by_budget(uncredited, _spread_excess_returned_elsewhere(chain[index - 1]))
         if successor.budget:
             reserved = _adjust_earlier_reservations(successor, chain[:index], old_excess[index - 1])
-            returned = _take_from_earliest_budgets(uncredited, -successor.chain_share.voluntary_elsewhere)
+            returned = take(uncredited, -successor.chain_share.voluntary_elsewhere)
             uncredited = add_by_budget(uncredited, negate(returned))
             successor.set_budget_share(reserved, returned, at)
 
@@ -45,8 +52,8 @@ def _limit_repayments_to_what_was_paid(chain: Sequence[Entitlement], at: datetim
     if not (newest.budget and any(one.repayment_count for one in chain)):
         return
     reserved = add_by_budget(add_reservations(chain), newest.moved_repayments)
-    gained = _take_from_earliest_budgets(reserved, sum((max(-one, ZERO) for one in reserved.values()), ZERO))
-    lost = _take_from_earliest_budgets(negate(reserved), sum(gained.values(), ZERO))
+    gained = take(reserved, sum((max(-one, ZERO) for one in reserved.values()), ZERO))
+    lost = take(negate(reserved), sum(gained.values(), ZERO))
     if (moved := gained | negate(lost)) != newest.moved_repayments:
         newest.move_repayments(moved, at)
 
@@ -73,12 +80,3 @@ def _spread_excess_returned_elsewhere(entitlement: Entitlement) -> BudgetSums:
     excess = deduct(entitlement.balance.beyond_grant, entitlement.repaid_excess)
     rest = entitlement.unrepaid_excess
     return add_by_budget(entitlement.spread_outside_grant(excess), negate(entitlement.spread_outside_grant(rest)))
-
-
-def _take_from_earliest_budgets(sums: BudgetSums, amount: Decimal) -> dict[str, Decimal]:
-    taken = {}
-    for budget in sorted(sums):
-        if (part := min(amount, sums[budget])) > 0:
-            taken[budget] = part
-            amount -= part
-    return taken

@@ -9,7 +9,7 @@ from services.commission.benefits.entitlement.payment_handlers import (
     load_entitlement_for_executor,
     open_entitlement_for_update,
 )
-from services.commission.benefits.entitlement.rebalancing import calculate_error_of_earlier_release
+from services.commission.benefits.entitlement.rebalancing import needs_correction
 from services.commission.benefits.entitlement.refusals import BalanceAlreadyCorrect, UnknownWriteOff
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
 from services.commission.duties import require_not_barred_from_paying_case
@@ -39,7 +39,7 @@ async def cancel_write_off(work: UnitOfWork, acting: ActorContext, key: UUID, co
 async def correct_balance(work: UnitOfWork, acting: ActorContext, key: UUID, command: CorrectBalance) -> str:
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
     members = (await load_chain(work, case, entitlement)).entitlements
-    if entitlement.annulled or not calculate_error_of_earlier_release(members):
+    if entitlement.annulled or not needs_correction(members):
         raise BalanceAlreadyCorrect
     reason = get_payee(case, entitlement).as_personal_data(command.reason)
     async with save_entitlement_and_budget_on_exit(work, entitlement):

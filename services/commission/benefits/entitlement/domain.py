@@ -117,8 +117,8 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         self.forfeits = {}
         self.returned_by_budget = {}
         self.moved_repayments = {}
-        self.keeps_debts_in_their_years = False
-        self.keeps_debts_in_earlier_budgets = False
+        self.charges_debts_to_later_budgets = False
+        self.charges_debts_to_earlier_budgets = False
         self.last_settled_month = None
         self.changes_by_officials: list[ChangeOfSums] = []
 
@@ -215,7 +215,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
             )
 
     def set_budget_share(self, reserved: dict[str, Decimal], returned: dict[str, Decimal], at: datetime) -> None:
-        is_first_debt = not self.keeps_debts_in_earlier_budgets and (self.balance.beyond_grant or self.repaid_amount)
+        is_first_debt = not self.charges_debts_to_earlier_budgets and (self.balance.beyond_grant or self.repaid_amount)
         if is_first_debt or (reserved, returned) != (self.earlier_reservations, self.returned_by_budget):
             if self.was_handed_over and not self.are_successors_entries_pinned:
                 self._record_successors_entries_pinned()
@@ -388,14 +388,18 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         self.chain_share = ChainShare(
             self.chain_share.earlier, allowance, repaid_elsewhere, forgiven_elsewhere or {}, voluntary_elsewhere
         )
-        self.keeps_debts_in_their_years = True
+        self.charges_debts_to_later_budgets = True
 
     @event(EntitlementEvents.BudgetShareSet)
     def _record_budget_share_set(
         self, reserved: dict[str, Decimal], returned: dict[str, Decimal], at: datetime
     ) -> None:
         self.earlier_reservations, self.returned_by_budget = reserved, returned
-        self.keeps_debts_in_earlier_budgets = True
+        self.charges_debts_to_earlier_budgets = True
+
+    @event(EntitlementEvents.DebtsChargedToPayingBudgets)
+    def charge_debts_to_paying_budgets(self, at: datetime) -> None:
+        self.charges_debts_to_later_budgets = self.charges_debts_to_earlier_budgets = True
 
     @event(EntitlementEvents.RepaymentsMoved)
     def move_repayments(self, sums: dict[str, Decimal], at: datetime) -> None:
@@ -424,7 +428,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
     @event(EntitlementEvents.SumForfeited)
     def forfeit(self, forfeit: UUID, sum: Decimal, by: UUID, at: datetime) -> None:
         self.forfeits[forfeit] = sum
-        self.keeps_debts_in_their_years = True
+        self.charges_debts_to_later_budgets = True
 
     @event(EntitlementEvents.ForfeitLifted)
     def lift_forfeit(self, forfeit: UUID, by: UUID, at: datetime) -> None:
@@ -480,7 +484,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
             self.changes_by_officials.append(ChangeOfSums(self.version, self.granted_sums, granted, is_undoing))
         self.gives = gives
         self.granted_sums = granted
-        self.keeps_debts_in_their_years = keeps_earlier_sums
+        self.charges_debts_to_later_budgets = keeps_earlier_sums
         if not keeps_earlier_sums:
             self._replay_offset_of_earlier_release()
 

@@ -30,6 +30,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "entitlement.earlier-payments-counted": Entitlement.EarlierPaymentsCounted,
     "entitlement.excess-credited": Entitlement.ExcessCredited,
     "entitlement.budget-share-set": Entitlement.BudgetShareSet,
+    "entitlement.debts-charged-to-paying-budgets": Entitlement.DebtsChargedToPayingBudgets,
     "entitlement.repayments-moved": Entitlement.RepaymentsMoved,
     "entitlement.debt-share-set": Entitlement.DebtShareSet,
     "entitlement.successors-entries-pinned": Entitlement.SuccessorsEntriesPinned,

@@ -110,6 +110,11 @@ class EntitlementEvents:
         returned: Annotated[dict[str, Decimal], Sensitive({})]
         at: datetime
 
+    class DebtsChargedToPayingBudgets(Aggregate.Event):
+        """Until this event, the journal replays the rule of earlier releases: a debt is charged to the case's own budget."""
+
+        at: datetime
+
     class RepaymentsMoved(Aggregate.Event, SensitiveModel):
         """Sets `moved_repayments`, whose sums add up to zero."""
 

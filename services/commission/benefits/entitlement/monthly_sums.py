@@ -3,10 +3,13 @@
 from collections.abc import Iterable, Mapping
 from datetime import date
 from decimal import Decimal
+from typing import TypeVar
 
 ZERO = Decimal(0)
 
 MonthlySums = Mapping[date, Decimal]
+Period = TypeVar("Period", date, str)
+"""A month, or the stream id of a yearly budget."""
 
 
 def total(sums: MonthlySums) -> Decimal:
@@ -24,20 +27,20 @@ def add(*parts: MonthlySums) -> dict[date, Decimal]:
     return group_by_month(pair for part in parts for pair in part.items())
 
 
-def deduct(sums: MonthlySums, taken: MonthlySums) -> dict[date, Decimal]:
-    """No month falls below zero."""
-    return {month: rest for month, amount in sums.items() if (rest := amount - taken.get(month, ZERO)) > 0}
+def deduct(sums: Mapping[Period, Decimal], taken: Mapping[Period, Decimal]) -> dict[Period, Decimal]:
+    """No sum falls below zero."""
+    return {period: rest for period, amount in sums.items() if (rest := amount - taken.get(period, ZERO)) > 0}
 
 
 def cap(sums: MonthlySums, limits: MonthlySums) -> dict[date, Decimal]:
     return {month: part for month, amount in sums.items() if (part := min(amount, limits.get(month, ZERO))) > 0}
 
 
-def take(sums: MonthlySums, amount: Decimal, *, latest_first: bool = False) -> dict[date, Decimal]:
+def take(sums: Mapping[Period, Decimal], amount: Decimal, *, latest_first: bool = False) -> dict[Period, Decimal]:
     """Return the part of `sums` that adds up to `amount`, or all of them if they are less."""
     taken = {}
-    for month in sorted(sums, reverse=latest_first):
-        if (part := min(amount, sums[month])) > 0:
-            taken[month] = part
+    for period in sorted(sums, reverse=latest_first):
+        if (part := min(amount, sums[period])) > 0:
+            taken[period] = part
             amount -= part
     return taken

@@ -44,5 +44,10 @@ def calculate_error_of_earlier_release(entitlements: Sequence[Entitlement]) -> D
     return calculate_net_debt(right) - calculate_net_debt(stored) + unclaimed
 
 
+def needs_correction(entitlements: Sequence[Entitlement]) -> bool:
+    has_wrong_year = any(entitlement.has_debt_in_wrong_budget for entitlement in entitlements)
+    return has_wrong_year or calculate_error_of_earlier_release(entitlements) != 0
+
+
 def add_reservations(entitlements: Iterable[Entitlement]) -> dict[str, Decimal]:
     return add_by_budget(*(entitlement.reservations for entitlement in entitlements))

@@ -1,6 +1,7 @@
 """What an entitlement reserves in each yearly budget."""
 
 from collections.abc import Mapping
+from copy import copy
 from datetime import date
 from decimal import Decimal
 
@@ -30,7 +31,7 @@ class EntitlementReservations(EntitlementBalance):
     - `returned_by_budget`: this case's voluntary returns of money that earlier cases sent.
     - `moved_repayments`: how much more, or less, of the chain's repayments each budget gets.
     - `withheld_by_budget`: what each budget did not have to send, because it was withheld.
-    - `keeps_debts_in_their_years`, `keeps_debts_in_earlier_budgets`: earlier releases charged every debt to `budget`.
+    - `charges_debts_to_later_budgets`, `charges_debts_to_earlier_budgets`: earlier releases charged all to `budget`.
     """
 
     budget: str | None
@@ -39,8 +40,8 @@ class EntitlementReservations(EntitlementBalance):
     returned_by_budget: dict[str, Decimal]
     moved_repayments: dict[str, Decimal]
     withheld_by_budget: dict[str, Decimal]
-    keeps_debts_in_their_years: bool
-    keeps_debts_in_earlier_budgets: bool
+    charges_debts_to_later_budgets: bool
+    charges_debts_to_earlier_budgets: bool
 
     @property
     def cost_to_budget(self) -> Decimal:
@@ -77,6 +78,16 @@ class EntitlementReservations(EntitlementBalance):
         excess = deduct(self.balance.beyond_grant, self.repaid_excess)
         return deduct(excess, take(excess, self.chain_share.returned_elsewhere))
 
+    @property
+    def has_debt_in_wrong_budget(self) -> bool:
+        """A repaid debt counts too, because the journal shows what each year sent and got back."""
+        if not ((self.by_payment_year or self.earlier_reservations) and (excess := self.balance.beyond_grant)):
+            return False
+        right = copy(self)
+        right.charges_debts_to_later_budgets = right.charges_debts_to_earlier_budgets = True
+        error = add_by_budget(self.spread_outside_grant(excess), negate(right.spread_outside_grant(excess)))
+        return any(error.values())
+
     def spread_outside_grant(self, excess: MonthlySums, other: Decimal = ZERO) -> dict[str, Decimal]:
         """Give each later year the excess of its months. The rest fills the other budgets after the grant itself.
 
@@ -85,7 +96,7 @@ class EntitlementReservations(EntitlementBalance):
         if self.budget is None or not (excess or other):
             return {}
         shares = add_by_budget({self.budget: total(excess)}, self.move_to_later_budgets(excess))
-        if not self.keeps_debts_in_earlier_budgets:
+        if not self.charges_debts_to_earlier_budgets:
             return add_by_budget(shares, {self.budget: other})
         kept = self.spread_over_budgets(self.balance.cost_within_grant + min(other, ZERO))
         shares = add_by_budget(shares, kept, {self.budget: max(other, ZERO)})
@@ -95,7 +106,7 @@ class EntitlementReservations(EntitlementBalance):
 
     def move_to_later_budgets(self, beyond_grant: MonthlySums) -> dict[str, Decimal]:
         """Return the changes that take these sums from this benefit's budget to those of the years that paid them."""
-        later = self.select_sums_of_later_budgets(beyond_grant) if self.keeps_debts_in_their_years else {}
+        later = self.select_sums_of_later_budgets(beyond_grant) if self.charges_debts_to_later_budgets else {}
         return later | {self.budget: -sum(later.values(), ZERO)} if later and self.budget else {}
 
     @property

@@ -5,6 +5,7 @@ cases is paid. Returned payments and overpayments are still recorded on the enti
 `save_entitlement_and_budget_on_exit` then updates the newer entitlements.
 """
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, datetime
 from decimal import Decimal
@@ -15,7 +16,7 @@ from services.commission.benefits.entitlement.case_balance import CaseBalance
 from services.commission.benefits.entitlement.chain import iter_earlier_entitlements, load_chain
 from services.commission.benefits.entitlement.chain_balance import balance_chain
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.monthly_sums import total
+from services.commission.benefits.entitlement.monthly_sums import ZERO, deduct, total
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.rebalancing import (
     add_reservations,
@@ -64,13 +65,7 @@ async def replace_earlier_entitlement(
     reserved = add_reservations(members[:-1])
     for member in members:
         member.pin_successors_entries()
-    with keep_money_in_its_budget(members[:-1], at):
-        correct_balance_of_earlier_release(members[:-1], at)
-        inheriting = replace(entitlement.balance, forfeited=earlier.balance.forfeited)
-        *replaced, own = balance_chain([*(member.balance for member in members[:-1]), inheriting])
-        for member, balance in zip(members, replaced, strict=False):
-            member.set_chain_share(balance.share, at)
-    entitlement.take_over(earlier.transferable_reservations, own.share.earlier, at, earlier.forfeits)
+    take_over_chain(entitlement, members[:-1], at)
     with keep_money_in_its_budget(members, at):
         earlier.hand_over(case.application, case.registered.number, at)
         chain.bring_up_to_date(case, entitlement, work)
@@ -84,6 +79,25 @@ async def replace_earlier_entitlement(
         await queue_rejected_grants_again(work, case)
     for member in members:
         work.save_aggregate(member)
+
+
+def take_over_chain(successor: Entitlement, chain: Sequence[Entitlement], at: datetime) -> None:
+    """Count the chain's payments for the successor's months, and give it what the chain has reserved.
+
+    The recount can reopen months of the cancelled decision. They were never reserved, so the successor's budget pays.
+    """
+    earlier = chain[-1]
+    with keep_money_in_its_budget(chain, at):
+        correct_balance_of_earlier_release(chain, at)
+        reserved = add_reservations(chain)
+        inheriting = replace(successor.balance, forfeited=earlier.balance.forfeited)
+        *replaced, own = balance_chain([*(member.balance for member in chain), inheriting])
+        for member, balance in zip(chain, replaced, strict=True):
+            member.set_chain_share(balance.share, at)
+    reopened = deduct(add_reservations(chain), reserved)
+    offered = earlier.transferable_reservations
+    inherited = {budget: max(amount - reopened.get(budget, ZERO), ZERO) for budget, amount in offered.items()}
+    successor.take_over(inherited, own.share.earlier, at, earlier.forfeits)
 
 
 async def add_sum_paid_before(work: UnitOfWork, case: Case, benefit: Giving) -> Giving:

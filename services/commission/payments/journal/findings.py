@@ -5,9 +5,7 @@ from typing import Literal
 
 from services.commission.benefits.entitlement.chain import BenefitChain
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.monthly_sums import (
-    total,
-)
+from services.commission.benefits.entitlement.monthly_sums import total
 from services.commission.benefits.entitlement.rebalancing import calculate_error_of_earlier_release
 from services.commission.benefits.entitlement.stop_rules import find_stop_ground
 from services.commission.payments.contract.balance import ContractBalance
@@ -22,6 +20,7 @@ FindingKind = Literal[
     "sent-too-much",
     "successor-annulled",
     "wrong-balance",
+    "wrong-year",
     "claimed-without-ground",
     "granted-above-proposal",
 ]
@@ -32,6 +31,8 @@ def iter_findings(chain: BenefitChain, contracts: Iterable[ContractBalance]) -> 
         yield "sent-too-much"
     if any(_is_claimed_without_ground(case, entitlement) for case, entitlement in chain.grants):
         yield "claimed-without-ground"
+    if any(entitlement.has_debt_in_wrong_budget for entitlement in chain.entitlements):
+        yield "wrong-year"
     if not chain.case.registered.predecessors:
         return
     if is_annulled(chain.case):

@@ -15,7 +15,7 @@ from services.commission.benefits.entitlement.payout import (
     Payout,
     describe_payouts,
 )
-from services.commission.benefits.entitlement.rebalancing import calculate_error_of_earlier_release
+from services.commission.benefits.entitlement.rebalancing import calculate_error_of_earlier_release, needs_correction
 from services.commission.benefits.entitlement.refusals import BenefitAlreadyStopped, ReturnAlreadyRecorded
 from services.commission.benefits.entitlement.values import SentPayment
 from services.commission.benefits.stop import api as circumstances
@@ -214,7 +214,8 @@ def _offer_debt_commands(chain: BenefitChain, entitlement: Entitlement) -> Itera
             choices={"write_off": choices},
             schema={"write_off": NUMBER_CHOICE_SCHEMA},
         )
-    if error := calculate_error_of_earlier_release(chain.entitlements):
+    if needs_correction(chain.entitlements):
+        error = calculate_error_of_earlier_release(chain.entitlements)
         yield CandidateCommand(
             "correct-balance", api.correct_balance, path_params, summary_values=describe_error(error)
         )
