@@ -161,8 +161,20 @@ class TestBudgetYears:
         assert (await read_years(office, "owed"), "wrong-year" in await read_findings()) == ([8650, 0], True)
         await go_on(history, "- {do: correct-balance, at: benefit A}")
         assert (await read_years(office, "owed"), "wrong-year" in await read_findings()) == ([0, 8650], False)
-        assert await read_years(office, "sent") == [8650, 17300]
+        assert (await read_years(office, "sent"), await read_years(office, "returned")) == ([8650, 17300], [0, 0])
         await inspect_installation(history.player.world)
+
+    async def test_correction_of_the_year_does_not_refuse_a_dearer_change(
+        self, office: Office, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        """December turns out to be sent twice too, and 2027 has no room for its own double payment."""
+        december_resent = "- {do: bank, nth: 0, enter: {outcome: returned}}\n" + PAY
+        with monkeypatch.context() as earlier_release:
+            earlier_release.setattr(Entitlement, "charge_debts_to_paying_budgets", lambda *_: None)
+            history = await play(office, POLICY_ON + PAID_IN_TWO_YEARS + JANUARY_SENT_TWICE + december_resent)
+        await office.command("official", f"{COMMISSION}/budgets/{PROVIDER}/2027", {"amount": "25950"}, "PUT")
+        await go_on(history, "- {do: undo-sent-back, at: benefit A}")
+        assert (await read_years(office, "sent"), await read_years(office, "owed")) == ([17300, 17300], [8650, 8650])
 
     async def test_entries_that_an_earlier_release_has_moved_stay_where_they_are(
         self, office: Office, monkeypatch: pytest.MonkeyPatch

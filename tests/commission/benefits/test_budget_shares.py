@@ -200,11 +200,12 @@ def test_double_payment_of_a_later_year_is_charged_to_that_year() -> None:
 def test_any_change_corrects_the_years_of_an_earlier_release(successors, reduced, stored) -> None:
     chain = start(NOVEMBER_TO_FEBRUARY, 0, successors)
     newest = pay(chain[-1], NOVEMBER_TO_FEBRUARY)
+    newest.charges_debts_to_earlier_budgets = False
     newest._record_benefit_recalculated(build_benefit(reduced), OFFICIAL, NOW, False, False)
-    assert (read_years(chain), newest.has_debt_in_wrong_budget) == (stored, True)
+    assert (read_years(chain), bool(newest.misplaced_debt)) == (stored, True)
     with change(chain):
         pass
-    assert (read_years(chain), newest.has_debt_in_wrong_budget) == ([1200, 1200], False)
+    assert (read_years(chain), bool(newest.misplaced_debt)) == ([1200, 1200], False)
 
 
 def test_raise_after_a_smaller_successor_takes_nothing_from_the_closed_year() -> None:

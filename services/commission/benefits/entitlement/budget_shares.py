@@ -14,25 +14,17 @@ from services.commission.benefits.entitlement.reservations import BudgetSums, ad
 @contextmanager
 def keep_money_in_its_budget(chain: Sequence[Entitlement], at: datetime) -> Iterator[None]:
     """The block may change any entitlement, and must leave the chain balanced."""
+    for entitlement in chain:
+        entitlement.charge_debts_to_paying_budgets(at)
     budgets = {budget for one in chain for budget in (one.budget, *one.earlier_reservations)}
-    if len(budgets) == 1 and not any(one.by_payment_year for one in chain):
+    if len(chain) == 1 or not (len(budgets) > 1 or any(one.by_payment_year for one in chain)):
         yield
         return
-    _charge_debts_to_paying_budgets(chain, at)
     before = [_sum_excess(chain[:index]) for index in range(1, len(chain))]
     yield
     granted = [entitlement for entitlement in chain if not entitlement.annulled]
-    _charge_debts_to_paying_budgets(granted, at)
-    if len(chain) > 1:
-        _set_budget_shares(granted, before, at)
-        _limit_repayments_to_what_was_paid(granted, at)
-
-
-def _charge_debts_to_paying_budgets(chain: Sequence[Entitlement], at: datetime) -> None:
-    for one in chain:
-        frees_later_years = one.by_payment_year and one.chain_share.repaid_elsewhere < 0
-        if one.has_debt_in_wrong_budget or (frees_later_years and not one.charges_debts_to_earlier_budgets):
-            one.charge_debts_to_paying_budgets(at)
+    _set_budget_shares(granted, before, at)
+    _limit_repayments_to_what_was_paid(granted, at)
 
 
 def _set_budget_shares(chain: Sequence[Entitlement], old_excess: Sequence[BudgetSums], at: datetime) -> None:

@@ -214,9 +214,16 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
                 share.voluntary_elsewhere,
             )
 
+    def charge_debts_to_paying_budgets(self, at: datetime) -> None:
+        if (
+            self.budget
+            and (self.sent_payments or self.earlier_reservations)
+            and not self.charges_debts_to_paying_budgets
+        ):
+            self._record_debts_charged_to_paying_budgets(at)
+
     def set_budget_share(self, reserved: dict[str, Decimal], returned: dict[str, Decimal], at: datetime) -> None:
-        is_first_debt = not self.charges_debts_to_earlier_budgets and (self.balance.beyond_grant or self.repaid_amount)
-        if is_first_debt or (reserved, returned) != (self.earlier_reservations, self.returned_by_budget):
+        if (reserved, returned) != (self.earlier_reservations, self.returned_by_budget):
             if self.was_handed_over and not self.are_successors_entries_pinned:
                 self._record_successors_entries_pinned()
             self._record_budget_share_set(reserved, returned, at)
@@ -398,7 +405,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         self.charges_debts_to_earlier_budgets = True
 
     @event(EntitlementEvents.DebtsChargedToPayingBudgets)
-    def charge_debts_to_paying_budgets(self, at: datetime) -> None:
+    def _record_debts_charged_to_paying_budgets(self, at: datetime) -> None:
         self.charges_debts_to_later_budgets = self.charges_debts_to_earlier_budgets = True
 
     @event(EntitlementEvents.RepaymentsMoved)

@@ -45,7 +45,7 @@ def calculate_error_of_earlier_release(entitlements: Sequence[Entitlement]) -> D
 
 
 def needs_correction(entitlements: Sequence[Entitlement]) -> bool:
-    has_wrong_year = any(entitlement.has_debt_in_wrong_budget for entitlement in entitlements)
+    has_wrong_year = any(entitlement.misplaced_debt for entitlement in entitlements)
     return has_wrong_year or calculate_error_of_earlier_release(entitlements) != 0
 
 

@@ -79,14 +79,20 @@ class EntitlementReservations(EntitlementBalance):
         return deduct(excess, take(excess, self.chain_share.returned_elsewhere))
 
     @property
-    def has_debt_in_wrong_budget(self) -> bool:
-        """A repaid debt counts too, because the journal shows what each year sent and got back."""
-        if not ((self.by_payment_year or self.earlier_reservations) and (excess := self.balance.beyond_grant)):
-            return False
+    def charges_debts_to_paying_budgets(self) -> bool:
+        is_corrected = self.charges_debts_to_later_budgets and self.charges_debts_to_earlier_budgets
+        return is_corrected or not (self.by_payment_year or self.earlier_reservations.keys() - {self.budget})
+
+    @property
+    def misplaced_debt(self) -> dict[str, Decimal]:
+        """How much more, or less, each budget has overpaid than an earlier release charged to it, before repayments."""
+        if self.charges_debts_to_paying_budgets:
+            return {}
+        excess = self.balance.beyond_grant
         right = copy(self)
         right.charges_debts_to_later_budgets = right.charges_debts_to_earlier_budgets = True
-        error = add_by_budget(self.spread_outside_grant(excess), negate(right.spread_outside_grant(excess)))
-        return any(error.values())
+        error = add_by_budget(right.spread_outside_grant(excess), negate(self.spread_outside_grant(excess)))
+        return {budget: amount for budget, amount in error.items() if amount}
 
     def spread_outside_grant(self, excess: MonthlySums, other: Decimal = ZERO) -> dict[str, Decimal]:
         """Give each later year the excess of its months. The rest fills the other budgets after the grant itself.

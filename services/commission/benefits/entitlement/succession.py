@@ -26,6 +26,7 @@ from services.commission.benefits.entitlement.rebalancing import (
 from services.commission.benefits.entitlement.refusals import PaymentSentInEarlierCase
 from services.commission.benefits.entitlement.updates import (
     adjust_money_reserved_in_budgets,
+    prepare_chain_for_change,
     save_entitlement_and_budget_on_exit,
 )
 from shared.case.case import Case
@@ -62,9 +63,8 @@ async def replace_earlier_entitlement(
     """
     chain = await load_chain(work, case, entitlement)
     members = chain.entitlements
+    await prepare_chain_for_change(work, members)
     reserved = add_reservations(members[:-1])
-    for member in members:
-        member.pin_successors_entries()
     take_over_chain(entitlement, members[:-1], at)
     with keep_money_in_its_budget(members, at):
         earlier.hand_over(case.application, case.registered.number, at)

@@ -49,10 +49,9 @@ async def save_entitlement_and_budget_on_exit(
         grants = (await load_chain(work, case, entitlement)).grants
     members = [member for _, member in grants]
     newest_case, newest = grants[-1]
+    await prepare_chain_for_change(work, members)
     reserved = add_reservations(members)
     before = newest.balance
-    for member in members:
-        member.pin_successors_entries()
     with keep_money_in_its_budget(members, work.now):
         if len(members) > 1:
             correct_balance_of_earlier_release(members, work.now)
@@ -73,6 +72,19 @@ async def save_entitlement_and_budget_on_exit(
         work.save_aggregate(member)
     if newest is not entitlement and newest.chain_share.earlier != before.share.earlier:
         await reapply_reasons_to_stop_benefit(work, newest_case, newest)
+
+
+async def prepare_chain_for_change(work: UnitOfWork, members: Sequence[Entitlement]) -> None:
+    """A debt that an earlier release charged to the wrong year has been spent, so moving it must not fail the change."""
+    for member in members:
+        member.pin_successors_entries()
+    for member in members:
+        if member.misplaced_debt:
+            reserved = member.reservations
+            member.charge_debts_to_paying_budgets(work.now)
+            await adjust_money_reserved_in_budgets(
+                work, member.application, member.gives, reserved, member.reservations, may_overdraw=True
+            )
 
 
 async def adjust_money_reserved_in_budgets(

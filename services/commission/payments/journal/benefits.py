@@ -26,6 +26,7 @@ from services.commission.payments.journal.sources import Step, select_rows_of_co
 from services.commission.payments.outcome.domain import PaymentOutcomes
 
 PAYING_EVENTS = (Entitlement.BenefitPaid, Entitlement.PaymentsBeforeTakeoverCounted)
+RETURN_EVENTS = (Entitlement.PaymentReturnedByBank, Entitlement.ReturnCancelled)
 
 
 def post_entitlement(ledger: Ledger, earlier: Entitlement | None = None, year: int | None = None) -> Entitlement | None:
@@ -88,7 +89,10 @@ def _find_year(ledger: Ledger, step: Step) -> int:
 
 @dataclass
 class _Replay:
-    """`confirmed` holds the ordinals of the payments that a treasury's latest report calls paid."""
+    """`confirmed` holds the ordinals of the payments that a treasury's latest report calls paid.
+
+    `misplaced_by_returns` is the part of `misplaced_debt` that was posted as a return, and must be corrected as one.
+    """
 
     ledger: Ledger
     entitlement: Entitlement
@@ -96,6 +100,7 @@ class _Replay:
     year: int
     steps: list[Step]
     confirmed: set[int] = field(default_factory=set)
+    misplaced_by_returns: Sums = field(default_factory=dict)
 
     def skip_posted_steps(self, steps: deque[Step]) -> None:
         """Apply and remove the leading steps that the journal has. Balancing each would make every month dearer."""
@@ -110,12 +115,18 @@ class _Replay:
             self.year = _find_year(self.ledger, step)
         if isinstance(report := step.event, PaymentOutcomes.OutcomeReported):
             (self.confirmed.add if report.outcome == "paid" else self.confirmed.discard)(self._locate(report.order))
+        elif isinstance(step.event, RETURN_EVENTS):
+            others = add_sums(_name_funds(self.entitlement.misplaced_debt), self.misplaced_by_returns, -1)
+            step.event.mutate(self.entitlement)
+            self.misplaced_by_returns = add_sums(_name_funds(self.entitlement.misplaced_debt), others, -1)
         else:
             step.event.mutate(self.entitlement)
 
     def post(self, step: Step) -> None:
         event, entitlement = step.event, self.entitlement
-        is_return = isinstance(event, Entitlement.PaymentReturnedByBank | Entitlement.ReturnCancelled)
+        if isinstance(event, Entitlement.DebtsChargedToPayingBudgets):
+            self._correct_misplaced_returns(step)
+        is_return = isinstance(event, RETURN_EVENTS)
         payment, order = event.ordinal if is_return else None, None
         if isinstance(event, PaymentOutcomes.OutcomeReported):
             payment, order = self._locate(event.order), event.order
@@ -130,6 +141,11 @@ class _Replay:
         self.ledger.post(
             step, self.calculate_position(), is_return=is_return, benefit=entitlement.gives.what, **details
         )
+
+    def _correct_misplaced_returns(self, step: Step) -> None:
+        sent = add_sums(self.ledger.position.get("sent", {}), self.misplaced_by_returns)
+        position: Position = {**self.ledger.position, "sent": sent}
+        self.ledger.post(step, position, is_return=True, id_suffix=":returns", benefit=self.entitlement.gives.what)
 
     def post_change_of_earlier(self, step: Step) -> None:
         """The counted payments may now belong to other years. The replaced entitlement posts this event too."""

@@ -31,7 +31,7 @@ def iter_findings(chain: BenefitChain, contracts: Iterable[ContractBalance]) -> 
         yield "sent-too-much"
     if any(_is_claimed_without_ground(case, entitlement) for case, entitlement in chain.grants):
         yield "claimed-without-ground"
-    if any(entitlement.has_debt_in_wrong_budget for entitlement in chain.entitlements):
+    if any(entitlement.misplaced_debt for entitlement in chain.entitlements):
         yield "wrong-year"
     if not chain.case.registered.predecessors:
         return
