@@ -54,3 +54,10 @@ async def test_start_page_lists_unconfirmed_payments_for_those_who_confirm(role,
     page = (await portal_browser(api, session=fake_token(role=role)).get("/", headers=ENGLISH)).text
     assert ("Nothing is waiting for you now" in page) != has_work
     assert ("Waiting for confirmation" in page) == has_work
+
+
+async def test_policies_of_an_expired_act_open_by_a_link():
+    operator, _ = operator_browser(policies=[POLICY, POLICY | {"provider": "old", "is_provider_active": False}])
+    page = (await operator.get("/policies")).text
+    assert ('href="/policies?open=old#old"' in page, "/policies/old/four-eyes" in page) == (True, False)
+    assert 'action="/policies/old/four-eyes"' in (await operator.get("/policies?open=old")).text
