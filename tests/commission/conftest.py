@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 from datetime import timedelta
 from uuid import UUID
 
@@ -24,12 +25,8 @@ from tests.support.stores import FixedClock, open_empty_vault
 from tests.support.warm_stores import WarmStores
 
 
-@pytest.fixture(scope="module")
-async def shared_office(postgres: EmbeddedPostgres, warm_stores: WarmStores) -> AsyncIterator[CommissionDriver]:
-    """One commission service for the tests of a file.
-
-    Many tests publish editions, and all files together publish more than `parse_edition` caches.
-    """
+@asynccontextmanager
+async def open_office(postgres: EmbeddedPostgres, warm_stores: WarmStores) -> AsyncIterator[CommissionDriver]:
     vault = await open_empty_vault(postgres)
     async with warm_stores.lend("commission") as store:
         node = build(store, vault, FixedClock())
@@ -41,6 +38,23 @@ async def shared_office(postgres: EmbeddedPostgres, warm_stores: WarmStores) -> 
             yield office
         await node.stop()
     await vault.pool.close()
+
+
+@pytest.fixture(scope="module")
+async def shared_office(postgres: EmbeddedPostgres, warm_stores: WarmStores) -> AsyncIterator[CommissionDriver]:
+    """One commission service for the tests of a file.
+
+    Many tests publish editions, and all files together publish more than `parse_edition` caches.
+    """
+    async with open_office(postgres, warm_stores) as office:
+        yield office
+
+
+@pytest.fixture
+async def own_office(postgres: EmbeddedPostgres, warm_stores: WarmStores) -> AsyncIterator[CommissionDriver]:
+    """For a test that cannot share the entered figures, which belong to the act and cannot be taken back."""
+    async with open_office(postgres, warm_stores) as office:
+        yield office
 
 
 @pytest.fixture(scope="module")

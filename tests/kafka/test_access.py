@@ -138,7 +138,7 @@ class TestSecuredCluster:
         tmp_path: Path,
     ) -> None:
         tls_variables = {"KAFKA_BOOTSTRAP": f"127.0.0.1:{brokers.tls}", "KAFKA_CA": str(brokers.certificate)}
-        settings = build_settings(admin, tmp_path, **tls_variables)
+        settings = build_settings(admin, tmp_path, KAFKA_PREFIX="tls.", **tls_variables)  # Other tests leave records.
         await create_kafka_topics(settings)
         intake_link, commission_link = (
             KafkaLink(settings.kafka_cluster(service), cipher) for service in ("intake", "commission")

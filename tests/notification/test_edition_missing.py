@@ -18,10 +18,10 @@ SELECT_AWAITED_SQL = "select awaits from held where reader = 'cabinet' and subje
 
 @pytest.fixture
 async def case_without_edition(harness: NotificationHarness, story: CaseStory) -> CaseStory:
-    """A case registered under an edition that this service has not received."""
+    """A case registered under an edition that this service has not received. The process caches editions."""
     waiting = await harness.new_story()
     edition = story.published.edition
-    other = edition.procedure.model_copy(update={"code": "other-ideas"})
+    other = edition.procedure.model_copy(update={"code": f"ideas-{uuid4().hex[:8]}"})
     waiting.published = to_published_edition(RegulationEdition(act=edition.act, procedure=other))
     await waiting.register()
     await harness.wait_until_idle()

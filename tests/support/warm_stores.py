@@ -47,7 +47,8 @@ class WarmStores:
         finally:
             database.pool = _move_idle_connections(store.pool)
             await store.close()
-            self._free_by_service[service] = database
+            if self._free_by_service.setdefault(service, database) is not database:
+                await database.close()
 
     async def close(self) -> None:
         for database in self._free_by_service.values():

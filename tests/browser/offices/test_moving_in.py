@@ -16,6 +16,8 @@ from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy, hire_official
 from tests.support.waiting import eventually
 
+pytestmark = pytest.mark.own_installation  # The tables name no service, so the office must have only one.
+
 PAGE = "/imports/sozak-social"
 TABLE = """Список получателей;;;;;;;
 №;Ф.И.О. получателя;ИИН;Село;Вид помощи;Решение;Сумма, тг;Выплачено по

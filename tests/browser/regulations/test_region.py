@@ -63,9 +63,9 @@ async def test_district_copies_the_law_in_force_and_changes_a_number(
     page = await visitors.open_plain("operator", "/acts", "en")
     await page.follow("a[href=/services/social-code-2026/targeted-assistance/take-over-act]")
     assert not page.select("[name=number]")
-    names = {f"name.{language}": DEPARTMENT for language in ("kk", "ru", "en")}
+    names = {f"name.{language}": "Отдел занятости Абайского района" for language in ("kk", "ru", "en")}
     await page.submit(
-        {"units": "Аксуат", "code": "abai-2026", "prefix": "ABA", "since": "2026-02-02", "policies": []} | names
+        {"units": "Карауыл", "code": "abai-2026", "prefix": "ABA", "since": "2026-02-02", "policies": []} | names
     )
     await page.submit({"targeted-assistance/rules/supplement_rate/value": "1,75"})
     assert re.search("Supplement for one child, in MCI 1.75 .*1.5", page.read("#changes"))

@@ -45,7 +45,11 @@ BENEFITS = [
 @pytest.fixture
 async def district(shared_office: CommissionDriver) -> District:
     shared_office.grants.clear()
-    district = await District(shared_office, applicant_kind="citizen").set_up()
+    return await set_up_district(shared_office)
+
+
+async def set_up_district(office: CommissionDriver) -> District:
+    district = await District(office, applicant_kind="citizen").set_up()
     await district.publish_edition(False, what=BENEFITS, fields=FIELDS, once_a_year=None)
     return district
 
@@ -166,7 +170,10 @@ async def enter_figure(district: District, since: date, tenge: str) -> None:
     await district.office.wait_until_processed()
 
 
-async def test_provisional_months_are_indexed_once(district: District, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_provisional_months_are_indexed_once(
+    own_office: CommissionDriver, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    district = await set_up_district(own_office)
     monkeypatch.setattr(chunks, "MAX_CASES_IN_MEMORY", 1)
     await enter_figure(district, date(2016, 4, 1), "1000.00")
     first, second = await apply(district, 0, rate="0"), await apply(district, 1, rate="900")
@@ -187,8 +194,9 @@ async def test_provisional_months_are_indexed_once(district: District, monkeypat
     await require_journal_to_agree(district)
 
 
-async def test_stopped_month_is_indexed_although_another_grant_covers_it(district: District) -> None:
+async def test_stopped_month_is_indexed_although_another_grant_covers_it(own_office: CommissionDriver) -> None:
     """The first grant resumes once the second is stopped, and pays three months of 1,000 and July's 1,250."""
+    district = await set_up_district(own_office)
     await enter_figure(district, date(2016, 4, 1), "1000.00")
     first, second = await apply(district, rate="0"), await apply(district, rate="0")
     stop = {"ground": "moved-away", "since": "2016-04-15"}

@@ -363,8 +363,9 @@ async def test_review_opens_again_when_a_lower_figure_is_quashed(district: Distr
     assert await list_causes(district) == ["figure-corrected"]
 
 
-async def test_list_is_reviewed_when_its_index_is_corrected(district: District) -> None:
+async def test_list_is_reviewed_when_its_index_is_corrected(own_office: CommissionDriver) -> None:
     """Each person got 5 MCI of 2,121 tenge."""
+    district = await District(own_office, applicant_kind="citizen").set_up()
     await district.publish_edition(True)
     listed = await district.create_approved_list([0, 1])
     assert await list_causes(district) == []

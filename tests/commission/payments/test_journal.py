@@ -249,6 +249,8 @@ class TestBenefits:
         assert (await get_statement(district))["unsettled"] == []
 
     async def test_payment_that_was_sent_twice_is_owed_and_listed(self, district: District) -> None:
+        await catch_up(district.office)
+        elsewhere = (await district.office.get_json(OPERATOR, "/checks/unsettled"))["count"]
         grant = await district.create_grant(0, "once", count="1000")
         await district.issue_pay_list()
         await send(district, grant, "sent-back", month=APRIL, reason="-")
@@ -257,7 +259,7 @@ class TestBenefits:
         statement = await get_statement(district)
         assert select_sums(statement["total"]) == {"committed": 2000, "sent": 2000, "owed": 1000}
         assert [found["finding"] for found in statement["unsettled"]] == ["sent-too-much"]
-        assert await district.office.get_json(OPERATOR, "/checks/unsettled") == {"count": 1}
+        assert await district.office.get_json(OPERATOR, "/checks/unsettled") == {"count": elsewhere + 1}
 
     async def test_successor_that_an_earlier_release_left_apart_is_listed(self, district: District) -> None:
         """It has another account than the benefit that is still paid, and then it is annulled."""
