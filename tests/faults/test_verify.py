@@ -15,7 +15,7 @@ from deploy.postgres.provision import get_database_name
 from reglament.client import stuck, trace
 from reglament.client.verify import Verification
 from reglament.demo.driver import ExampleCaseDriver
-from shared.kernel.checks import delays
+from shared.kernel.checks import delays, stream_gaps
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.subscription import find_checkpoint
@@ -88,6 +88,7 @@ class TestVerifyDeletedEvent:
                 ("commission", "copy", f"{stream}@1", "the event has not arrived")
             ]
             monkeypatch.setattr(delays, "EVENT_PROCESSING_DELAY_THRESHOLD", timedelta(0))
+            stream_gaps._last_search_by_store.clear()  # Only a first search sees a deleted row.
             report = await stuck.stuck(embedded.operator)
             await commission.execute("delete from cursors where name = 'copy:intake'")  # everything is sent again
         (gap,) = [entry for entry in report["waiting"] if entry["kind"] == "gap"]
