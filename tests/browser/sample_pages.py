@@ -154,7 +154,7 @@ SAMPLE_PAGES = (
     SamplePage("new-year", "operator", "/new-year"),
     SamplePage("calendar", "operator", "/calendars/kz-2015/2027"),
     SamplePage("expiring", "head", "/expiring/karaganda-region"),
-    SamplePage("policies", "operator", "/policies"),
+    SamplePage("policies", "operator", "/policies?open=sozak-social"),
     SamplePage("agencies", "operator", "/agencies"),
     SamplePage("new-agency", "operator", "/new-agency"),
     SamplePage("agency", "operator", "/agencies/{agency}"),
