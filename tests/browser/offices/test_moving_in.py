@@ -1,5 +1,6 @@
 """A head moves in from an untidy table, without JavaScript."""
 
+from collections.abc import AsyncIterator
 from functools import partial
 from pathlib import Path
 
@@ -15,8 +16,9 @@ from tests.browser.visitors import Visitors
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy, hire_official
 from tests.support.waiting import eventually
+from tests.support.whole_system import run_installation
 
-pytestmark = pytest.mark.own_installation  # The tables name no service, so the office must have only one.
+pytestmark = pytest.mark.own_installation
 
 PAGE = "/imports/sozak-social"
 TABLE = """Список получателей;;;;;;;
@@ -24,6 +26,13 @@ TABLE = """Список получателей;;;;;;;
 1;Үлгіова Сәуле;{};Таукент;надомники;№ 7 от 20.03.2016;{};ноябрь 2016
 ;Итого;;;;;;
 """
+
+
+@pytest.fixture(scope="module")
+async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Installation]:
+    """The tables name no service, so no other test may publish a second one for their office."""
+    async with run_installation("embedded", None, tmp_path_factory.mktemp("moving-in")) as installation:
+        yield installation
 
 
 def name_answers(page: PlainPage, answers: dict[str, str]) -> dict[str, str]:
