@@ -215,11 +215,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
             )
 
     def charge_debts_to_paying_budgets(self, at: datetime) -> None:
-        if (
-            self.budget
-            and (self.sent_payments or self.earlier_reservations)
-            and not self.charges_debts_to_paying_budgets
-        ):
+        if self.budget and (self.sent_payments or self.earlier_reservations) and not self.uses_current_debt_rule:
             self._record_debts_charged_to_paying_budgets(at)
 
     def set_budget_share(self, reserved: dict[str, Decimal], returned: dict[str, Decimal], at: datetime) -> None:

@@ -79,14 +79,14 @@ class EntitlementReservations(EntitlementBalance):
         return deduct(excess, take(excess, self.chain_share.returned_elsewhere))
 
     @property
-    def charges_debts_to_paying_budgets(self) -> bool:
+    def uses_current_debt_rule(self) -> bool:
         is_corrected = self.charges_debts_to_later_budgets and self.charges_debts_to_earlier_budgets
         return is_corrected or not (self.by_payment_year or self.earlier_reservations.keys() - {self.budget})
 
     @property
     def misplaced_debt(self) -> dict[str, Decimal]:
         """How much more, or less, each budget has overpaid than an earlier release charged to it, before repayments."""
-        if self.charges_debts_to_paying_budgets:
+        if self.uses_current_debt_rule:
             return {}
         excess = self.balance.beyond_grant
         right = copy(self)

@@ -75,7 +75,10 @@ async def save_entitlement_and_budget_on_exit(
 
 
 async def prepare_chain_for_change(work: UnitOfWork, members: Sequence[Entitlement]) -> None:
-    """A debt that an earlier release charged to the wrong year has been spent, so moving it must not fail the change."""
+    """Pin the successors' journal entries, and move any debt that an earlier release charged to the wrong year.
+
+    That money has been spent, so moving it may overdraw a budget, and must not fail the change.
+    """
     for member in members:
         member.pin_successors_entries()
     for member in members:
