@@ -176,6 +176,19 @@ class TestBudgetYears:
         await go_on(history, "- {do: undo-sent-back, at: benefit A}")
         assert (await read_years(office, "sent"), await read_years(office, "owed")) == ([17300, 17300], [8650, 8650])
 
+    async def test_successors_grant_corrects_the_year_of_a_double_payment(
+        self, office: Office, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        """Only December was paid from 2026."""
+        with monkeypatch.context() as earlier_release:
+            earlier_release.setattr(Entitlement, "charge_debts_to_paying_budgets", lambda *_: None)
+            history = await play(office, POLICY_ON + PAID_IN_TWO_YEARS + JANUARY_SENT_TWICE + CANCEL)
+        assert (await read_years(office, "committed"))[0] == 17300
+        await go_on(history, grant("four-months", "A2"))
+        assert (await read_years(office, "committed"))[0] == 8650
+        assert await read_years(office, "sent") == [8650, 17300]
+        await inspect_installation(history.player.world)
+
     async def test_entries_that_an_earlier_release_has_moved_stay_where_they_are(
         self, office: Office, monkeypatch: pytest.MonkeyPatch
     ) -> None:
