@@ -1,5 +1,6 @@
 """Keeps one ledger for each order in which late events may have arrived. The product must agree with one of them."""
 
+from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from copy import deepcopy
@@ -45,8 +46,13 @@ class Oracle:
         self._keep_agreeing(lambda ledger: CHECK_BY_KIND.get(shown.name, checks.check_benefit)(ledger, shown))
 
     def deliver_some(self) -> None:
-        self.ledgers = [branch for ledger in self.ledgers for branch in _iter_branches(ledger)]
-        self._keep_agreeing(lambda _: None)
+        """Most orders lead to the same ledger. Following each ledger once avoids trying every permutation."""
+        unexplored = deque(self.ledgers)
+        while unexplored:
+            for branch in _iter_branches(unexplored.popleft()):
+                if branch not in self.ledgers:
+                    self.ledgers.append(branch)
+                    unexplored.append(branch)
 
     def deliver_all(self, waiting: set[str], may_wait: bool) -> None:
         """`waiting` names the won complaints that an official has yet to carry out.
@@ -104,11 +110,10 @@ def _list_hidden_tasks(ledger: Ledger) -> set[str]:
 
 
 def _iter_branches(ledger: Ledger) -> Iterator[Ledger]:
-    """Facts of one kind about one matter keep their order."""
-    yield ledger
+    """Yield the ledger after each fact that may arrive next. Facts of one kind about one matter keep their order."""
     topics = [(fact.name, fact.body.get("complaint"), fact.case) for fact in ledger.in_transit]
     for topic in dict.fromkeys(topics):
         branch = deepcopy(ledger)
         with suppress(Objection):
             branch.apply(branch.in_transit.pop(topics.index(topic)))
-            yield from _iter_branches(branch)
+            yield branch
