@@ -152,8 +152,8 @@ class Ledger:
                 causes.add(f"the formula fails in the period of {month:%Y-%m}")
             if month in decision.overlooked:
                 causes.add(f"{month:%Y-%m} of {decision.case} lacks a change")
-            if month in outdated:
-                causes.add(f"the figures of {month:%Y-%m} are now {decider.find_figures(decision, month)}")
+            if month in outdated:  # An official reviews a correction once, even if a stopped month resumes later.
+                causes.add(f"the {decision.figures[month]} are now {decider.find_figures(decision, month)}")
         return causes
 
     def keep_benefit(self, fact: Fact) -> None:
