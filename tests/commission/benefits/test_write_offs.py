@@ -155,6 +155,20 @@ async def test_refund_keeps_no_write_off_alive(district: District) -> None:
     assert (await read_totals(district))["written_off"] == 400
 
 
+async def test_write_off_of_a_mistaken_refund_forgives_only_its_own_sum(district: District) -> None:
+    """Of a debt of 200, half is recorded as repaid and half is forgiven. The bank returns April, so 100 is refunded."""
+    application = await pay_april(district)
+    await set_rate(district, application, 400)
+    assert await post(district, application, "returns", sum="100") is None
+    assert await post(district, application, "write-offs", reason="-") is None
+    await send_again(district, application)
+    assert await post(district, application, "returns/undone", reason="-") is None
+    assert await post(district, application, "write-offs", sum="1", reason="-") is None
+    assert (await read_totals(district)).get("owed") == 99
+    await set_rate(district, application, 350)  # The first write-off lapses, and the second does not.
+    assert (await read_totals(district))["owed"] == 149
+
+
 class TestForgivenReduction:
     @pytest.fixture
     async def application(self, district: District) -> UUID:

@@ -138,7 +138,7 @@ class Chain:
     repaid: Decimal = ZERO
     repaid_by_case: Counter[str] = field(default_factory=Counter)
     refund_slot: date = ONCE
-    is_refund_forgiven: bool = False
+    refund_write_offs: set[tuple[str, int]] = field(default_factory=set)
     offset: Decimal = ZERO
     write_offs: dict[tuple[str, int], Counter[date]] = field(default_factory=dict)
     contested: dict[str, set[Stop | str]] = field(default_factory=dict)
@@ -286,7 +286,8 @@ class Chain:
 
     @property
     def forgivable(self) -> Counter[date]:
-        return (self.excess if self.is_refund_forgiven else self._find_gaps()[1]) - self.given_up
+        of_refund = sum((self.write_offs[key] for key in self.refund_write_offs), Counter())
+        return (self.excess & (self._find_gaps()[1] + of_refund)) - self.given_up
 
     @property
     def given_up(self) -> Counter[date]:
@@ -315,9 +316,10 @@ class Chain:
     def write_off(self, case: str, total: Decimal) -> None:
         """Forgive the latest months first."""
         claimed = self._find_kept() - self.forgiven
-        self.is_refund_forgiven |= self.sent[REFUND] > self.repaid
         number = 1 + sum(earlier == case for earlier, _ in self.write_offs)
         self.write_offs[case, number] = take_latest(claimed, total)
+        if self.sent[REFUND] > self.repaid and self.write_offs[case, number][self.refund_slot]:
+            self.refund_write_offs.add((case, number))
 
     def let_write_offs_lapse(self, before: "Chain") -> None:
         """A write-off forgives only the excess that there was before a change, or that a mistake may have hidden."""
@@ -327,7 +329,8 @@ class Chain:
         if self.sent != before.sent:
             needed += sum((payment.returned for payment in before.payments.values()), Counter())
             slots = self.sent + before.sent
-        for forgiven in self.write_offs.values():
+        for key in sorted(self.write_offs, key=lambda key: key not in self.refund_write_offs):
+            forgiven = self.write_offs[key]
             for slot in slots:
                 forgiven[slot] = min(forgiven[slot], needed[slot])
             needed -= forgiven
@@ -393,5 +396,6 @@ class Chain:
 
     def give_back(self, total: Decimal) -> None:
         claimed = self._find_kept() - self.forgiven
-        self.refund_slot = max(claimed, default=self.refund_slot)
+        if not self.refund_write_offs:
+            self.refund_slot = max(claimed, default=self.refund_slot)
         self.repaid += total

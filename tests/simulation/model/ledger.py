@@ -512,9 +512,10 @@ class Ledger:
 
     def write_off(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
-        if Decimal(fact.body["sum"]) > chain.owed:
+        if (rest := chain.owed - Decimal(fact.body["sum"])) < 0:
             raise Objection("less is owed")
         chain.write_off(fact.case, Decimal(fact.body["sum"]))
+        require(chain.owed == rest, "wrong-write-off", f"{fact.case} owes {chain.owed} instead of {rest}")
 
     def undo_write_off(self, fact: Fact) -> None:
         if " " not in fact.case:

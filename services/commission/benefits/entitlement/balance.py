@@ -75,7 +75,7 @@ class EntitlementBalance:
             repaid=self.repaid_amount,
             recovered=self.recovered_amount,
             write_offs=add(*(write_off.sums for write_off in self.write_offs.values())),
-            is_refund_forgiven=any(write_off.covers_refund for write_off in self.write_offs.values()),
+            refund_write_offs=add(*(one.sums for one in self.write_offs.values() if one.covers_refund)),
             unclaimed=self.unclaimed_sums,
             credited=self.credited_sums,
             forfeited=sum(self.forfeits.values(), ZERO),

@@ -53,7 +53,7 @@ class CaseBalance:
     - `repaid`: what the recipient gave back, and `recovered`: what was withheld for this case's debt.
     - `voluntary`: the part of `repaid` that was not owed, and settles the earliest months.
     - `write_offs`: the most that is forgiven of each month's excess. `unclaimed` acts alike, but was never claimed.
-    - `is_refund_forgiven`: a debt was written off while a refund was owed, because its repayment had been cancelled.
+    - `refund_write_offs`: the part of `write_offs` that was made while a refund was owed, after a cancelled repayment.
     - `forfeited`: what demands and voluntary returns have taken from the grant.
     - `credited`: the excess of reductions that an earlier release counted towards the successor.
     """
@@ -71,7 +71,7 @@ class CaseBalance:
     recovered: Decimal = ZERO
     write_offs: MonthlySums = field(default_factory=dict)
     unclaimed: MonthlySums = field(default_factory=dict)
-    is_refund_forgiven: bool = False
+    refund_write_offs: MonthlySums = field(default_factory=dict)
     credited: MonthlySums = field(default_factory=dict)
     forfeited: Decimal = ZERO
     voluntary: Decimal = ZERO
@@ -138,9 +138,8 @@ class CaseBalance:
 
     @cached_property
     def forgivable(self) -> dict[date, Decimal]:
-        return deduct(
-            self.excess, self.voluntary_excess if self.is_refund_forgiven else add(self.voluntary_excess, self.refunded)
-        )
+        """A write-off that was made for another debt of the month cannot forgive a refund."""
+        return deduct(self.excess, add(self.voluntary_excess, deduct(self.refunded, self.refund_write_offs)))
 
     @cached_property
     def forgiven(self) -> dict[date, Decimal]:

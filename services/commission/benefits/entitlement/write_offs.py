@@ -36,8 +36,8 @@ async def let_needless_write_offs_lapse(
 def _let_unused_sums_lapse(
     work: UnitOfWork, entitlement: Entitlement, needless: dict[date, Decimal]
 ) -> dict[date, Decimal]:
-    """Start with the latest write-off, and return what is left of `needless`."""
-    for write_off in reversed(list(entitlement.write_offs.values())):
+    """Start with the latest write-off, but keep those of refunds longest. Return what is left of `needless`."""
+    for write_off in sorted(entitlement.write_offs.values(), key=lambda one: (one.covers_refund, -one.ordinal)):
         balance = entitlement.balance
         unused = cap(write_off.sums, deduct(balance.write_offs, balance.forgivable))
         if lapsed := cap(unused, needless):
