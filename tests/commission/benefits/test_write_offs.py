@@ -163,10 +163,11 @@ async def test_write_off_of_a_mistaken_refund_forgives_only_its_own_sum(district
     assert await post(district, application, "write-offs", reason="-") is None
     await send_again(district, application)
     assert await post(district, application, "returns/undone", reason="-") is None
-    assert await post(district, application, "write-offs", sum="1", reason="-") is None
+    assert await post(district, application, "write-offs", sum="1", reason="Refund") is None
     assert (await read_totals(district)).get("owed") == 99
-    await set_rate(district, application, 350)  # The first write-off lapses, and the second does not.
+    await set_rate(district, application, 350)
     assert (await read_totals(district))["owed"] == 149
+    assert [one["reason"] for one in (await get_entitlement(district, application))["write_offs"]] == ["Refund"]
 
 
 class TestForgivenReduction:

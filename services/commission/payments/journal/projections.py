@@ -12,7 +12,7 @@ from shared.kernel.projections.projection import SELECT_VALID_UUIDS_SQL
 from shared.kernel.projections.sequential import SequentialTables
 
 JOURNAL_NAME = "journal"
-JOURNAL_VERSION = 4
+JOURNAL_VERSION = 5
 """Increase this number when a code change alters the entries. The journal is then rebuilt at the next start."""
 CREATE_TABLES_SQL = """drop table if exists views.journal, views.journal_totals, views.journal_findings,
   views.journal_carried;
