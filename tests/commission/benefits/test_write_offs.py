@@ -170,6 +170,23 @@ async def test_write_off_of_a_mistaken_refund_forgives_only_its_own_sum(district
     assert [one["reason"] for one in (await get_entitlement(district, application))["write_offs"]] == ["Refund"]
 
 
+async def test_write_off_of_a_refund_lapses_when_the_bank_returns_it(district: District) -> None:
+    """A repayment of 200 exceeds the debt of 100, so 100 is refunded. Then the repayment turns out to be a mistake."""
+    application = await pay_april(district)
+    await set_rate(district, application, 300)
+    assert await post(district, application, "returns", sum="200") is None
+    await set_rate(district, application, 500)
+    assert await district.issue_pay_list() == [(0, "100.00")]
+    await set_rate(district, application, 300)
+    assert await post(district, application, "write-offs", reason="Reduction") is None
+    assert await post(district, application, "returns/undone", reason="-") is None
+    assert await post(district, application, "write-offs", reason="Refund") is None
+    assert await post(district, application, "sent-back", month="2016-04-01", payment=2, reason="-") is None
+    await set_rate(district, application, 250)
+    kept = (await get_entitlement(district, application))["write_offs"]
+    assert [(one["reason"], one["sum"]) for one in kept] == [("Reduction", "200.00"), ("Refund", "100.00")]
+
+
 class TestForgivenReduction:
     @pytest.fixture
     async def application(self, district: District) -> UUID:

@@ -329,7 +329,7 @@ class Chain:
         if self.sent != before.sent:
             needed += sum((payment.returned for payment in before.payments.values()), Counter())
             slots = self.sent + before.sent
-        for key in sorted(self.write_offs, key=lambda key: key not in self.refund_write_offs):
+        for key in sorted(self.write_offs, key=lambda key: not (before.sent[REFUND] and key in self.refund_write_offs)):
             forgiven = self.write_offs[key]
             for slot in slots:
                 forgiven[slot] = min(forgiven[slot], needed[slot])

@@ -36,8 +36,10 @@ async def let_needless_write_offs_lapse(
 def _let_unused_sums_lapse(
     work: UnitOfWork, entitlement: Entitlement, needless: dict[date, Decimal]
 ) -> dict[date, Decimal]:
-    """Start with the latest write-off, but keep those of refunds longest. Return what is left of `needless`."""
-    for write_off in sorted(entitlement.write_offs.values(), key=lambda one: (one.covers_refund, -one.ordinal)):
+    """Start with the latest write-off, but keep those of a sent refund longest. Return what is left of `needless`."""
+    has_refund = bool(entitlement.balance.refunded)
+    latest_first = reversed(entitlement.write_offs.values())
+    for write_off in sorted(latest_first, key=lambda one: has_refund and one.covers_refund):
         balance = entitlement.balance
         unused = cap(write_off.sums, deduct(balance.write_offs, balance.forgivable))
         if lapsed := cap(unused, needless):
