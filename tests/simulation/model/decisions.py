@@ -297,6 +297,8 @@ class Decider:
             present = self.find_figures(decision, month)
             if not self._has_line(month):  # A newer provisional line is no correction.
                 present = used if month in decision.kept_sums else present._replace(line=used.line)
+                if not self._has_line(min(month, decision.start)):
+                    present = present._replace(first_line=used.first_line)
             if present != used and not self._is_frozen(month):
                 with suppress(Objection):
                     difference = self._calculate_month(decision, month) - decision.sums[month]
