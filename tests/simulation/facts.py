@@ -5,6 +5,7 @@ money moved. The sums that the product grants or claims are only compared.
 """
 
 import json
+import re
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from decimal import Decimal
@@ -136,6 +137,8 @@ class Reporter:
             body = body | {"id": self._time_by_recalculation.get(offer["item"], str(self.world.office.system.clock.at))}
         elif move.do == "take-stop-back" and body.get("stop"):
             body = body | {"since": date(*map(int, reversed(offer["title"][-10:].split("."))))}
+        elif review := re.search(r"/obligations/\d+-(\d+)", offer["href"]):
+            body = body | {"review": int(review[1])}
         return Fact(FACT_BY_COMMAND.get(move.do, ""), self.world.today, case, body)
 
     def report_refusal(self, move: Move, offer: Json, body: Json, code: str) -> None:
@@ -265,8 +268,9 @@ class Reporter:
 
     async def _report_demand_event(self, case: KnownCase, row: EventRow) -> None:
         match (await self.world.load(case, row.source_service)).events[row.id].body:
-            case ObligationReviewed(outcome="accepted" | "breached", repay=repay) if self._was_settled:
-                self.oracle.compare(Fact("review", self.world.today, case.name, {"repay": Decimal(repay or 0)}))
+            case ObligationReviewed(outcome="accepted" | "breached", review=review, repay=repay) if self._was_settled:
+                shown = {"review": review, "repay": Decimal(repay or 0)}
+                self.oracle.compare(Fact("review", self.world.today, case.name, shown))
             case RepaymentDemanded():
                 self.tell("demand", case.name, id=str(row.id), sum=self._demanded_sums.pop(0))
             case DemandApplied(demand=demand, is_lifted=is_lifted):

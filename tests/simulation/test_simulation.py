@@ -20,6 +20,7 @@ from tests.simulation.violations import Violation, require
 from tests.support.variations import variations
 
 ENDING_WITH_A_REFUSED_MOVE = {
+    "kept-sum-is-not-recalculated-with-a-covered-member",
     "late-invitation-leaves-time-to-sign",
     "successor-stays-in-the-register",
     "stopped-successor-cannot-switch-to-a-granted-benefit",

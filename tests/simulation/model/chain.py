@@ -117,9 +117,10 @@ class Chain:
     `undone` holds the stops that no longer apply although their report may stand, and `claiming` those that spare no
     payment. `repaid` includes what was withheld, and `offset` is by how much withholding has lowered the bank's record.
     `contested` has the stops, or the reduction, of each complaint. `late_stops` came while a one-time sum was in force.
-    A refund is money for the `refund_slot`, which the latest repayment settled. The `refused_family` was above the
-    poverty line. `forfeits` has what each demand and each voluntary return takes from the grant, and `paid_by_contract`
-    what the office knows to be paid and not repaid.
+    A refund is money for the `refund_slot`, which the latest repayment settled. The slot stays once there are
+    `refund_write_offs`, which forgive a refund. The `refused_family` was above the poverty line. `forfeits` has what each
+    demand and each voluntary return takes from the grant, and `paid_by_contract` what the office knows to be paid and
+    not repaid.
     """
 
     kind: str
@@ -329,7 +330,8 @@ class Chain:
         if self.sent != before.sent:
             needed += sum((payment.returned for payment in before.payments.values()), Counter())
             slots = self.sent + before.sent
-        for key in sorted(self.write_offs, key=lambda key: not (before.sent[REFUND] and key in self.refund_write_offs)):
+        last_to_lapse = self.refund_write_offs if before.sent[REFUND] else set()
+        for key in sorted(self.write_offs, key=lambda key: key not in last_to_lapse):
             forgiven = self.write_offs[key]
             for slot in slots:
                 forgiven[slot] = min(forgiven[slot], needed[slot])

@@ -88,7 +88,8 @@ def check_vote(ledger: Ledger, shown: Fact) -> None:
 def check_review_of_report(ledger: Ledger, shown: Fact) -> None:
     """An accepted report shows a `repay` of zero."""
     granted = ledger.get_chain(shown).granted.total()
-    _require_sum(shown, "repay", law.calculate_misused_sum(granted, ledger.cases[shown.case].report))
+    report = ledger.cases[shown.case].reports[shown.body["review"]]
+    _require_sum(shown, "repay", law.calculate_misused_sum(granted, report))
 
 
 def check_announced_demand(ledger: Ledger, shown: Fact) -> None:

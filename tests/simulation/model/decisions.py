@@ -179,8 +179,11 @@ class Decider:
 
     def _is_frozen(self, month: date) -> bool:
         """The formula must not replace a kept sum if it would add a person whom another grant covers."""
+        return self._adds_covered_person(self.chain.decisions[-1].get_family(month), month)
+
+    def _adds_covered_person(self, family: Family, month: date) -> bool:
         decision = self.chain.decisions[-1]
-        added = set(decision.get_family(month).people) - decision.get_people(month)
+        added = set(family.people) - decision.get_people(month)
         return bool(added & self.find_covered_elsewhere(decision, month))
 
     def calculate(self, decision: Decision, months: list[date]) -> None:
@@ -218,6 +221,8 @@ class Decider:
             stays_unpaid = is_refused or (month in current.left_out and month > current.start)
             if added & self.find_covered_elsewhere(decision, month) and (month in current.sums or not stays_unpaid):
                 raise Objection("another grant covers an added member")
+            if month in self.chain.entitled and not is_refused and self._adds_covered_person(family, month):
+                raise Objection("another grant covers a member whom the kept sum is not for")
             decision.left_out.discard(month)
             if not is_refused and self.is_taken(decision, month):
                 self._calculate_month(decision, month)  # The formula must not fail, because the month may become free.

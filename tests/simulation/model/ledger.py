@@ -33,8 +33,8 @@ class Application:
     """What was entered in one case. `year` is that of its vote or decision.
 
     `earlier_sum` was voted in the cancelled case. A successor that is not scored again keeps its `ranked_sum`.
-    `promised_sum` is the benefit's total on the day when the complaint was won. `report` has the answers of the last
-    report on an obligation, and `announcement` what was entered to announce the last demand.
+    `promised_sum` is the benefit's total on the day when the complaint was won. `reports` has the last answers for
+    each review of the obligation, and `announcement` what was entered to announce the last demand.
     """
 
     family: Family
@@ -44,7 +44,7 @@ class Application:
     earlier_sum: Decimal = ZERO
     ranked_sum: Decimal = ZERO
     promised_sum: Decimal = ZERO
-    report: dict[str, str] = field(default_factory=dict)
+    reports: dict[int, dict[str, str]] = field(default_factory=dict)
     announcement: dict[str, Any] = field(default_factory=dict)
 
     @property
@@ -476,7 +476,7 @@ class Ledger:
         self.get_chain(fact).paid_by_contract[fact.case] = fact.body["paid"]
 
     def hand_in_report(self, fact: Fact) -> None:
-        self.cases[fact.case].report = fact.body["answers"]
+        self.cases[fact.case].reports[fact.body["review"]] = fact.body["answers"]
 
     def announce_demand(self, fact: Fact) -> None:
         self.cases[fact.case].announcement = fact.body

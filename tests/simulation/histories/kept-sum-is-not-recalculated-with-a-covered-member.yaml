@@ -1,0 +1,23 @@
+- {do: wait, enter: {days: 50}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, project.income: '400000', household: [person-4], applicant.email: nobody@example.kz, project.title: A}, name: A}
+- {do: file-report, at: expertise A, enter: {answers.born: '2025-12-15'}}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: file-report, at: expertise A2, enter: {answers.income: '0', answers.born: '2019-12-20'}}
+- {do: grant-service, at: commission A2}
+- {do: notify, at: notification A2}
+- {do: register-complaint, by: colleague, at: intake A2}
+- {do: recalculate-benefit, at: commission A2, enter: {since: day+0, household: [], announce: true}}
+- {do: waive-hearing, by: applicant, at: intake A2}
+- {do: recalculate-benefit, at: commission A2, enter: {since: day+0, household: [], announce: false}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-5, project.income: '100000', project.born: '2025-12-15', household: [person-4, person-2], project.title: B}, name: B}
+- {do: file-report, at: expertise B, enter: {answers.income: '50000.50'}}
+- {do: grant-service, at: commission B}
+- {do: notify, at: notification B}
+- {do: satisfy-complaint, at: intake A2}
+- {do: file-report, at: expertise A3, enter: {answers.born: '2019-12-20'}}
+- {do: grant-service, at: commission A3}
+- {do: notify, at: notification A3}
+- {do: recalculate-benefit, at: commission A3, enter: {answers.income: '20000', answers.born: '2019-12-20', announce: true}}

@@ -1,0 +1,13 @@
+- {do: wait, enter: {days: 30}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-1}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: wait, enter: {days: 40}}
+- {do: hand-in-report, by: applicant, at: intake A, enter: {answers.misspent: '0'}}
+- {do: accept-report, at: intake A}
+- {do: hand-in-report, by: applicant, at: intake A, enter: {answers.misspent: '40000'}}
+- {do: record-breach, at: intake A}
+- {do: reopen-obligation, by: colleague, at: intake A}
+- {do: accept-report, at: intake A}
