@@ -32,8 +32,9 @@ class CompetitionSender(GrantOfficeSender):
     first_iin_serial = 7000
 
     async def has_last_sitting_begun(self) -> bool:
+        """Only its own commission counts, because another story has a sitting at the same hour."""
         start = max(self._get_sitting_start(round_) for round_ in self.plan.rounds if "sit" in round_.days)
-        listed = await (await self._get_client("head")).get(f"{COMMISSION_PATH}/sittings", limit=200)
+        listed = await (await self._get_client("member")).get(f"{COMMISSION_PATH}/sittings", mine=True, limit=200)
         return any(
             datetime.fromisoformat(row["starts_at"]) == start and row["state"] != "scheduled" for row in listed["items"]
         )

@@ -3,6 +3,7 @@
 import asyncio
 from collections import Counter
 from collections.abc import AsyncIterator, Iterator
+from dataclasses import replace
 from datetime import datetime
 
 import pytest
@@ -196,6 +197,7 @@ async def test_complaint_story_fills_without_the_main_office(
     assert (await installation.http.get(f"{DEMONSTRATION}/office")).json()["filling"] is None
 
 
+@pytest.mark.usefixtures("grant_office")
 async def test_competition_story_leaves_its_sitting_to_the_visitor(
     installation: Installation, module_visitors: Visitors
 ) -> None:
@@ -206,3 +208,4 @@ async def test_competition_story_leaves_its_sitting_to_the_visitor(
     assert Counter(row["outcome"] for row in rows) == {"granted": 2, "running": 4}
     after_restart = CompetitionSender("call", load_competition_plan(), LoggedInDemoClients(installation.operator))
     assert await after_restart.has_last_sitting_begun()
+    assert not await replace(after_restart, story="sitting").has_last_sitting_begun()
