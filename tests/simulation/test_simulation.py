@@ -20,11 +20,12 @@ from tests.simulation.violations import Violation, require
 from tests.support.variations import variations
 
 ENDING_WITH_A_REFUSED_MOVE = {
-    "kept-sum-is-not-recalculated-with-a-covered-member",
-    "late-invitation-leaves-time-to-sign",
-    "successor-stays-in-the-register",
-    "stopped-successor-cannot-switch-to-a-granted-benefit",
+    "kept-sum-is-not-recalculated-with-a-covered-member": ["member-already-paid-for"],
+    "late-invitation-leaves-time-to-sign": [],
+    "successor-stays-in-the-register": [],
+    "stopped-successor-cannot-switch-to-a-granted-benefit": ["given-already"],
 }
+"""The error codes of each history. A move without one is not on offer."""
 FOUND_BY_THE_INSPECTION = {
     "annulled-grant-leaves-the-received-benefits",
     "list-follows-a-corrected-index",
@@ -51,6 +52,8 @@ async def test_shrunk_history_keeps_the_invariants(office: Office, name: str) ->
     history = await replay(office, moves, "inspection" if name in FOUND_BY_THE_INSPECTION else "ending")
     assert_invariants_held(history)
     assert history.moves == (moves[:-1] if name in ENDING_WITH_A_REFUSED_MOVE else moves)
+    codes = [code.partition("/")[0] for _, code in history.player.refusals]
+    assert codes == ENDING_WITH_A_REFUSED_MOVE.get(name, [])
 
 
 @pytest.mark.parametrize("seed", variations(range(30), always=[0, 6, 7]))
