@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 from tests.simulation.model import checks
 from tests.simulation.model.decisions import Objection
-from tests.simulation.model.law import CONTRACT_KINDS
+from tests.simulation.model.law import CONTRACT_KINDS, get_quarter
 from tests.simulation.model.ledger import Fact, Ledger
 from tests.simulation.violations import Violation
 
@@ -32,6 +32,8 @@ class Oracle:
 
     def send(self, fact: Fact) -> None:
         """Take a fact that the paying service learns from another one."""
+        if fact.name == "enter_poverty_line":
+            self.ledgers += [branch for ledger in self.ledgers for branch in _iter_overtaken_lines(ledger, fact)]
         for ledger in self.ledgers:
             ledger.in_transit.append(fact)
 
@@ -116,4 +118,14 @@ def _iter_branches(ledger: Ledger) -> Iterator[Ledger]:
         branch = deepcopy(ledger)
         with suppress(Objection):
             branch.apply(branch.in_transit.pop(topics.index(topic)))
+            yield branch
+
+
+def _iter_overtaken_lines(ledger: Ledger, correction: Fact) -> Iterator[Ledger]:
+    """Yield the ledger without the quarter's earlier line. An indexation that starts after both uses the correction."""
+    quarter = get_quarter(correction.get_date("since"))
+    for fact in ledger.in_transit:
+        if fact.name == correction.name and get_quarter(fact.get_date("since")) == quarter:
+            branch = deepcopy(ledger)
+            branch.in_transit.remove(fact)
             yield branch
