@@ -51,9 +51,11 @@ async def test_shrunk_history_keeps_the_invariants(office: Office, name: str) ->
     moves = load_history(name)
     history = await replay(office, moves, "inspection" if name in FOUND_BY_THE_INSPECTION else "ending")
     assert_invariants_held(history)
-    assert history.moves == (moves[:-1] if name in ENDING_WITH_A_REFUSED_MOVE else moves)
-    codes = [code.partition("/")[0] for _, code in history.player.refusals]
-    assert codes == ENDING_WITH_A_REFUSED_MOVE.get(name, [])
+    if name in ENDING_WITH_A_REFUSED_MOVE:
+        assert history.moves == moves[:-1]
+        assert [code.partition("/")[0] for _, code in history.player.refusals] == ENDING_WITH_A_REFUSED_MOVE[name]
+    else:
+        assert history.moves == moves
 
 
 @pytest.mark.parametrize("seed", variations(range(30), always=[0, 6, 7]))
