@@ -19,13 +19,13 @@ from tests.simulation.shrinking import Shrinker
 from tests.simulation.violations import Violation, require
 from tests.support.variations import variations
 
-ENDING_WITH_A_REFUSED_MOVE = {
+ERROR_CODES_BY_HISTORY = {
     "kept-sum-is-not-recalculated-with-a-covered-member": ["member-already-paid-for"],
     "late-invitation-leaves-time-to-sign": [],
     "successor-stays-in-the-register": [],
     "stopped-successor-cannot-switch-to-a-granted-benefit": ["given-already"],
 }
-"""The error codes of each history. A move without one is not on offer."""
+"""Histories whose last move is refused. A move without an error code is not on offer."""
 FOUND_BY_THE_INSPECTION = {
     "annulled-grant-leaves-the-received-benefits",
     "list-follows-a-corrected-index",
@@ -51,9 +51,9 @@ async def test_shrunk_history_keeps_the_invariants(office: Office, name: str) ->
     moves = load_history(name)
     history = await replay(office, moves, "inspection" if name in FOUND_BY_THE_INSPECTION else "ending")
     assert_invariants_held(history)
-    if name in ENDING_WITH_A_REFUSED_MOVE:
+    if name in ERROR_CODES_BY_HISTORY:
         assert history.moves == moves[:-1]
-        assert [code.partition("/")[0] for _, code in history.player.refusals] == ENDING_WITH_A_REFUSED_MOVE[name]
+        assert [code.partition("/")[0] for _, code in history.player.refusals] == ERROR_CODES_BY_HISTORY[name]
     else:
         assert history.moves == moves
 
