@@ -122,6 +122,7 @@ async def test_first_story_shows_the_cabinet_and_the_events_until_the_payment(
     assert "reglament.payment.confirmed.v1" in onlooker.read()
     await layout.assert_fits_and_is_accessible(onlooker)
     await onlooker.follow("a[href*=/traces/]")
+    await onlooker.follow("a[href*=?trace=]")  # The page opens a slow request first, and that may be a read.
     assert "POST /api/" in onlooker.read(".waterfall")
     await layout.assert_fits_and_is_accessible(onlooker)
 
