@@ -1,0 +1,12 @@
+# The stopped grant is corrected to a refusal. A won complaint about its stop still withdraws the reported death.
+- {do: register, at: counter direct, enter: {applicant.number: person-2, project.happened_on: printed-today, household: []}, name: A}
+- {do: grant-service, at: commission A}
+- {do: wait, enter: {days: 30}}
+- {do: send-registry, at: payments, enter: {ground: death}}
+- {do: refuse-instead, at: commission A, enter: {ground: banned-by-court}}
+- {do: notify, at: notification A}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: register, at: counter direct, enter: {applicant.number: person-2, project.happened_on: printed-today, household: []}, name: B}
+- {do: grant-service, at: commission B}
+- {do: notify, at: notification B}
