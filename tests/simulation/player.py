@@ -12,6 +12,7 @@ from unittest.mock import patch
 
 import httpx
 
+from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.decisions.determination import handlers as determination
 from services.intake.main import publish_editions
 from shared.documents.sample_scan import make_sample_scan_pdf
@@ -198,6 +199,7 @@ class Player:
             and move.do not in COMMANDS_THAT_CHOOSE_A_BENEFIT
             and await self.find_accepted_input(move, offer) is None
             and not await self._is_lower_sum_possible_after_hearing(move, offer)
+            and not await self._is_successor_waiting_for_budget(move, offer)
         ):
             raise Violation(f"offered-but-impossible {move.do}", f"{code}: {problem.get('errors') or problem['title']}")
         return False
@@ -220,6 +222,16 @@ class Player:
             return False
         with patch.object(determination, "require_lower_sum_heard", return_value=()):
             return (await self._send(move, offer, bodies[0], is_dry_run=True)).is_success
+
+    async def _is_successor_waiting_for_budget(self, move: Move, offer: Json) -> bool:
+        """The budget may allow only a sum below the cancelled grant. Then nothing but the budget may stop a higher one."""
+        if "departure_sum" not in offer["form"]["properties"]:
+            return False
+        body = self.world.resolve(fill_plainly(offer["form"], {"departure_sum": SMALLEST_SUM}))
+        if (await self._send(move, offer, body, is_dry_run=True)).json().get("code") != "less-than-before":
+            return False
+        with patch.object(YearlyBudget, "reserve_money", YearlyBudget.reserve_spent_money):
+            return await self.find_accepted_input(move, offer) is not None
 
     async def _send(self, move: Move, offer: Json, body: Json, is_dry_run: bool = False) -> httpx.Response:
         """Send the command. Raises Violation if it is accepted although its offered schema refuses the body."""

@@ -176,3 +176,11 @@ async def test_no_announcement_is_asked_for_a_sum_that_the_budget_lacks(office: 
     assert_invariants_held(history)
     assert history.moves == moves
     assert (grant.do, "lower-sum-not-announced") not in history.player.refusals
+
+
+async def test_successor_waits_for_the_budget_that_its_least_sum_needs(office: Office) -> None:
+    *moves, raise_budget, grant = load_history("successor-is-granted-after-the-budget-is-raised")
+    history = await replay(office, [*moves, grant, raise_budget, grant], "moves")
+    assert_invariants_held(history)
+    assert history.player.refusals == {(grant.do, "budget-spent"): 1}
+    assert history.moves == [*moves, raise_budget, grant]
