@@ -14,6 +14,7 @@ from tests.journeys.installation import Installation
 from tests.journeys.paper_sittings import paper_sittings  # noqa: F401 - a fixture
 from tests.support.area_installations import get_area_installation
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
+from tests.support.typesetting import skip_typesetting  # noqa: F401 - a fixture
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")

@@ -22,6 +22,7 @@ from tests.commission.regions import Region, open_region
 from tests.support.apis import borrow_routes
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
 from tests.support.stores import FixedClock, open_empty_vault
+from tests.support.typesetting import skip_typesetting  # noqa: F401 - a fixture
 from tests.support.warm_stores import WarmStores
 
 

@@ -1,12 +1,10 @@
 """A test region that gives grants from a budget of its own."""
 
 from dataclasses import dataclass
-from io import BytesIO
 from typing import Any
 from uuid import UUID, uuid4
 
 import httpx
-from pypdf import PdfReader
 
 from shared.contracts import intake
 from shared.contracts.canonical import canonical
@@ -23,6 +21,7 @@ from tests.commission.office import (
     CommissionDriver,
     build_registration,
 )
+from tests.documents.pdf_text import extract_pdf_text
 
 
 @dataclass
@@ -74,8 +73,7 @@ class Region:
         return budget["earmarked"], budget["reserved"], budget["left"]
 
     async def read_pdf(self, path: str) -> str:
-        pages = PdfReader(BytesIO((await self.office.get_ok(HEAD, path)).content)).pages
-        return " ".join(" ".join(page.extract_text() for page in pages).split())
+        return extract_pdf_text((await self.office.get_ok(HEAD, path)).content)
 
 
 async def open_region(office: CommissionDriver, edition: dict[str, Any]) -> Region:

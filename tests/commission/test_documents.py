@@ -28,6 +28,7 @@ from tests.documents.pdf_text import extract_pdf_text
 
 
 class TestProtocolDocument:
+    @pytest.mark.typesets
     async def test_protocol_lists_attendance_and_decisions(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
         sitting = await office.convene_sitting(application)
@@ -43,6 +44,7 @@ class TestProtocolDocument:
         assert "KRG/2019/000001 Берілсін Предоставить 3 1 0" in pdf_text
         assert "feasible plan" not in pdf_text  # details about one applicant are in that applicant's annex
 
+    @pytest.mark.typesets
     async def test_protocol_has_an_annex_for_each_application(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
         sitting = await office.convene_sitting(application)
@@ -55,6 +57,7 @@ class TestProtocolDocument:
         assert "3 000 000 (үш миллион) теңге 00 тиын" in pdf_text
         assert "feasible plan" in pdf_text
 
+    @pytest.mark.typesets
     async def test_protocol_corrected_back_to_its_old_text_shows_no_void_signature(
         self, office: CommissionDriver
     ) -> None:
@@ -77,6 +80,7 @@ class TestProtocolDocument:
 
 
 class TestContractDocument:
+    @pytest.mark.typesets
     async def test_contract_shows_both_languages_the_sum_and_the_parties(
         self, office: CommissionDriver, granted: UUID
     ) -> None:
@@ -94,6 +98,7 @@ class TestContractDocument:
         assert await office.get_refused(ASEL, path) == "wrong-role"
         assert (await office.get_ok(CLERK, path)).content == (await office.get_ok(HEAD, path)).content
 
+    @pytest.mark.typesets
     async def test_contract_names_its_signers(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application()
         await office.vault.create_key(HEAD)
@@ -116,6 +121,7 @@ class TestActWithOwnTemplates:
             "intake", subject, ActPapersPublished(happened_at=office.clock.at, templates={}, requisites={})
         )
 
+    @pytest.mark.typesets
     async def test_contract_is_rendered_with_the_acts_own_template(self, office: CommissionDriver, act: str) -> None:
         template = '#import "house.typ": *\n#show: paper.with("Шарт")\n= ӨЗ ШАРТЫМЫЗ\n#said.parties.at(0).signs.name'
         signing = Personal(
@@ -140,6 +146,7 @@ class TestVerificationCode:
         await office.get_ok(HEAD, print_path)
         return await office.client.get(f"{PREFIX}/papers/codes/{derive_document_lookup_code(SECRET, place)}/file")
 
+    @pytest.mark.typesets
     async def test_a_contract_opens_once_all_parties_have_signed(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application()
         path, place = f"/contracts/{application}", f"contract/{application}"
@@ -157,6 +164,7 @@ class TestVerificationCode:
         response = await self.open_by_code(office, f"contract/{application}", f"/contracts/{application}/paper")
         assert response.json()["code"] == "never-completed"
 
+    @pytest.mark.typesets
     async def test_a_protocol_opens_once_it_is_approved_and_an_annex_until_its_applicant_is_erased(
         self, office: CommissionDriver
     ) -> None:
@@ -182,6 +190,7 @@ class TestVerificationCode:
 
 class TestDocumentsToSign:
     @pytest.mark.usefixtures("own_body")
+    @pytest.mark.typesets
     async def test_sign_command_links_to_the_documents_being_signed(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
         sitting = await office.convene_sitting(application)

@@ -59,6 +59,7 @@ async def sitting(office: CommissionDriver) -> DecidedSitting:
     return await DecidedSitting(office).set_up()
 
 
+@pytest.mark.typesets
 async def test_the_signed_text_names_the_protocol_and_each_annex(office, sitting):
     await office.draft_and_sign_protocol(sitting.id)
     protocol, paper = await sitting.get_protocol(), await sitting.get_pdf(f"{sitting.path}/protocol/paper")
@@ -72,6 +73,7 @@ async def test_the_signed_text_names_the_protocol_and_each_annex(office, sitting
     assert "feasible plan" not in protocol["text"]
 
 
+@pytest.mark.typesets
 async def test_signing_a_contract_only_appends_a_signature_sheet(office, sitting):
     await office.sign_and_approve_protocol(sitting.id)
     await office.notify_applicant(sitting.first, "granted")
@@ -96,6 +98,7 @@ async def test_erasing_an_applicant_keeps_other_peoples_documents(office, sittin
     assert (await sitting.get_protocol())["intact"]
 
 
+@pytest.mark.typesets
 async def test_packet_lists_the_signed_sums_without_those_of_an_erased_applicant(office, sitting):
     await office.sign_and_approve_protocol(sitting.id)
     packet = await sitting.get_pdf(f"{sitting.path}/protocol/packet")
@@ -111,6 +114,7 @@ async def test_packet_lists_the_signed_sums_without_those_of_an_erased_applicant
     assert ("Приложение 1 к" in text, "Приложение 2 к" in text) == (False, True)
 
 
+@pytest.mark.typesets
 async def test_packet_has_no_list_if_the_annexes_were_never_stored(office, sitting, monkeypatch):
     """The first release stored no PDFs, so its annexes hold no signed sums."""
 

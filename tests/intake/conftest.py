@@ -20,6 +20,7 @@ from tests.intake.published_editions import publish_or_copy_editions
 from tests.support.apis import build_with_borrowed_routes
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
 from tests.support.stores import FixedClock, open_empty_vault
+from tests.support.typesetting import skip_typesetting  # noqa: F401 - a fixture
 from tests.support.warm_stores import WarmStores
 
 

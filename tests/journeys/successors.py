@@ -3,13 +3,11 @@
 import re
 from dataclasses import dataclass
 from decimal import Decimal
-from io import BytesIO
 from typing import Any
-
-from pypdf import PdfReader
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import ScriptedCaseAction
+from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation, Json
 from tests.support.law_today import HARDSHIP_ACTS, local_time
 
@@ -135,7 +133,7 @@ async def read_document(chain: Chain, api: str, kind: str) -> tuple[str, Json]:
         one for one in await applicant.get(f"{api}/applications/{chain.application}/papers") if one["kind"] == kind
     ]
     content = (await applicant.file(link["href"]))[1]
-    text = " ".join(" ".join(page.extract_text() for page in PdfReader(BytesIO(content)).pages).split())
+    text = extract_pdf_text(content)
     return text, await look_up_printed_code(chain, api, text)
 
 

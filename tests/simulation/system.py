@@ -24,8 +24,6 @@ from services.notification.queues.remind import send_due_reminders
 from services.notification.queues.sweep import escalate_overdue_actions
 from shared.contracts.topics import SERVICES
 from shared.documents.compiler_processes import compile_in_subprocess
-from shared.documents.pdf_merge import append_pdf_pages
-from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.documents.typst_compiler import CompileError, CompileJob
 from shared.kernel.commands.cache import clear_cache
 from shared.kernel.node import ServiceNode
@@ -42,6 +40,7 @@ from tests.simulation.network import Network
 from tests.support.in_process_jobs import MODULES_THAT_START_JOBS, run_job_in_thread
 from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.stores import FixedClock, run_postgres_without_fsync
+from tests.support.typesetting import append_pages_if_typeset, compile_to_digest
 
 START = datetime(2026, 11, 2, 5, tzinfo=UTC)
 FAILPOINTS = (
@@ -140,13 +139,7 @@ class SimulatedSystem(EmbeddedSystem):
         return results
 
     def compile_document(self, job: CompileJob) -> bytes | CompileError:
-        if self.typesets_documents:
-            return compile_in_subprocess(job)
-        return make_sample_scan_pdf(job.inputs_json)
-
-    def append_signature_page(self, document: bytes, sheet: bytes) -> bytes:
-        """A PDF that was not typeset has no structure tree to merge."""
-        return append_pdf_pages(document, sheet) if self.typesets_documents else document
+        return compile_in_subprocess(job) if self.typesets_documents else compile_to_digest(job)
 
     async def sweep_deadlines(self) -> None:
         await self.network.advance_watermarks("notification")
@@ -215,7 +208,7 @@ async def run_simulated_system(folder: Path) -> AsyncIterator[SimulatedSystem]:
             "shared.kernel.subscriptions.subscription.wait_for_wakeup": wait_for_turn,
             "shared.web.available_commands.dry_run_candidate_commands": system.dry_run_wanted_commands,
             "shared.documents.rendering.compile_in_subprocess": system.compile_document,
-            "shared.documents.issuing.append_pdf_pages": system.append_signature_page,
+            "shared.documents.issuing.append_pdf_pages": append_pages_if_typeset,
             "shared.kernel.commands.chunks.MAX_CASES_IN_MEMORY": 2,
             "shared.kernel.subscriptions.pacing.MAX_PAUSE_SECONDS": 0,
             "shared.kernel.runtime.failpoints.trigger_test_failpoint": system.crash_if_chosen,

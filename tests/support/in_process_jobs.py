@@ -1,4 +1,4 @@
-"""Checks uploaded acts and tables in a thread. A subprocess would spend a second on its imports for each upload."""
+"""Checks uploaded acts, tables and scans in a thread. A subprocess would spend up to a second on its imports."""
 
 import asyncio
 import json
@@ -9,7 +9,11 @@ import pytest
 
 from shared.kernel.runtime.limited_subprocess import ResourceLimits, SubprocessMessageHandler
 
-MODULES_THAT_START_JOBS = ("services.intake.regulations.act.parsing", "shared.tables.check_process")
+MODULES_THAT_START_JOBS = (
+    "services.intake.regulations.act.parsing",
+    "shared.tables.check_process",
+    "shared.documents.scans",
+)
 
 
 @pytest.fixture(autouse=True)

@@ -58,6 +58,7 @@ async def sign_with_wrong_key(page: Page, number: str) -> None:
     await page.click("[data-eds]")
 
 
+@pytest.mark.typesets
 async def test_application_is_signed_after_a_wrong_key_and_a_concurrent_change_are_reported(
     installation: Installation, visitors: Visitors
 ) -> None:
@@ -151,6 +152,7 @@ async def test_applicant_with_a_counter_code_can_file_without_javascript(
     assert page.response.url.path.startswith("/cases/")
 
 
+@pytest.mark.typesets
 async def test_official_signs_a_refusal_with_their_certificate(installation: Installation, visitors: Visitors) -> None:
     case = ExampleCaseDriver(installation.stage, load_example_case(PROCEDURE, "portal-refused")[1])
     await case.wait_for_automatic_steps(await case.intake.file_application(case.example_case.acts[0]))

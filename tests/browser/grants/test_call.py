@@ -245,6 +245,7 @@ async def review_reports(department: Department, timely: Project, late: Project)
 
 @pytest.mark.own_installation
 @pytest.mark.parametrize(("count", "total"), [(2, 2_010_000), exhaustive_case(30, 34_350_000)])
+@pytest.mark.typesets
 async def test_call_runs_from_its_set_up_to_a_repayment(tmp_path: Path, count: int, total: int) -> None:
     """The best project brings 400,000 of 1,800,000 tenge: enough for the template's 20 %, but not for the copy's 25 %."""
     winners = [Project(index, is_recommended=index > 0) for index in range(count)]

@@ -87,6 +87,7 @@ async def hold_signed_sitting(installation: Installation, size: int) -> Hardship
 
 
 @pytest.mark.parametrize("size", [4, pytest.param(29, marks=pytest.mark.exhaustive)])
+@pytest.mark.typesets
 async def test_sitting_is_decided_in_one_table_and_its_notices_are_one_pdf(
     installation: Installation, visitors: Visitors, layout: LayoutChecker, size: int
 ) -> None:

@@ -4,6 +4,8 @@ import hashlib
 import re
 from dataclasses import replace
 
+import pytest
+
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.people import make_valid_iin_or_bin
 from reglament.examples.format import parse_local_time
@@ -50,6 +52,7 @@ async def upload_terms(page: PlainPage, words: str) -> None:
     )
 
 
+@pytest.mark.typesets
 async def test_department_adapts_the_template_without_yaml(
     installation: Installation, visitors: Visitors, layout: LayoutChecker
 ) -> None:
@@ -91,6 +94,7 @@ async def test_department_adapts_the_template_without_yaml(
     assert re.search("получите одноразовый код.*тенге: 3 000 000.*сметы: 12,5", public.read())
 
 
+@pytest.mark.typesets
 async def test_signatures_cover_the_deal_and_the_terms_of_their_day(
     installation: Installation, visitors: Visitors
 ) -> None:

@@ -128,6 +128,7 @@ async def finish_and_let_a_winner_decline(competition: SampleCompetition, instal
 
 
 @pytest.mark.usefixtures("paper_sittings")
+@pytest.mark.typesets
 async def test_scoring_ranking_and_hearing_on_a_phone(
     installation: Installation, visitors: Visitors, layout: LayoutChecker
 ) -> None:

@@ -25,6 +25,7 @@ async def start_sitting_on_request(installation: Installation, amount: str) -> E
     return case
 
 
+@pytest.mark.typesets
 async def test_entrepreneur_receives_three_of_five_million_and_the_next_request_exceeds_the_budget(
     installation: Installation, visitors: Visitors
 ) -> None:

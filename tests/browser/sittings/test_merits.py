@@ -1,5 +1,7 @@
 """A competition with an expertise: one project lacks co-financing, and the institute advises against the other."""
 
+import pytest
+
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.people import EXPERT_USERNAMES
 from reglament.demo.policies import enable_policies_temporarily
@@ -87,6 +89,7 @@ async def score(visitors: Visitors, case: ExampleCaseDriver, agenda: list[str]) 
     return page
 
 
+@pytest.mark.typesets
 async def test_ineligible_winner_is_excluded_and_told_why(
     installation: Installation, visitors: Visitors, layout: LayoutChecker
 ) -> None:

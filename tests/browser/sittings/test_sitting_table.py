@@ -89,6 +89,7 @@ async def test_sitting_is_recorded_in_two_submissions_and_one_item_is_voted_on_a
     assert await sitting.get_open_steps() == [["convene"]] + [["determine"]] * (size - 1)
 
 
+@pytest.mark.typesets
 async def test_member_adds_a_dissenting_opinion_to_a_paper_signature(
     installation: Installation, visitors: Visitors
 ) -> None:

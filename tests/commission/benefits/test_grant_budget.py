@@ -42,6 +42,7 @@ async def test_benefit_cannot_take_money_that_a_vote_has_earmarked(region: Regio
     await office.post_ok(HEAD, path, what="once")
 
 
+@pytest.mark.typesets
 async def test_lower_sum_is_reserved_by_the_protocol_stated_in_the_contract_and_freed_on_declining(
     region: Region,
 ) -> None:
@@ -108,6 +109,7 @@ class TestRequisites:
     async def find_commands(self, office: CommissionDriver, account: UUID, application: UUID) -> dict[str, Any]:
         return {c["name"]: c for c in await office.get_json(account, f"/applications/{application}/commands")}
 
+    @pytest.mark.typesets
     async def test_parties_fill_their_blanks_until_the_first_signature(self, region: Region) -> None:
         office, application = region.office, await region.grant()
         path, first_digest = f"/contracts/{application}", await office.get_contract_digest(application)
@@ -136,6 +138,7 @@ class TestRequisites:
         late = await office.put(application, f"{path}/requisites", requisites=own)
         assert late.json()["code"] == "contract-already-signed"
 
+    @pytest.mark.typesets
     async def test_typed_account_replaces_the_applications_unless_a_barred_decider_types_it(
         self, region: Region
     ) -> None:
@@ -155,6 +158,7 @@ class TestRequisites:
         contract = await region.read_pdf(f"{path}/paper")
         assert (self.IBAN in contract, mistyped in contract) == (True, False)
 
+    @pytest.mark.typesets
     async def test_result_documents_ask_for_the_blanks_and_state_the_lower_sum(self, office: CommissionDriver) -> None:
         edition = json.loads(load_all_editions()["karaganda-2019/infrastructure"].text)
         edition["procedure"]["body"]["kind"] = "competition-commission"

@@ -144,6 +144,7 @@ async def test_closing_names_everything_that_the_call_still_lacks(competition: C
     assert [place for _, place, _ in await competition.get_results(first, admitted, on_its_way)] == [3, 1, 2]
 
 
+@pytest.mark.typesets
 async def test_one_corrected_score_ranks_the_whole_call_again_and_reopens_the_protocol(
     competition: Competition,
 ) -> None:
@@ -317,6 +318,7 @@ async def test_each_lot_has_one_winner_where_no_money_is_asked_for(competition: 
     await competition.office.draft_protocol(sitting)
 
 
+@pytest.mark.typesets
 async def test_lot_has_one_contract_whoever_declines_and_complains(competition: Competition) -> None:
     office = competition.office
     await publish_lots(competition)

@@ -43,6 +43,7 @@ async def grant_and_sign_contract(call: Competition, sitting: str, application: 
     await call.sign_contract(application)
 
 
+@pytest.mark.typesets
 async def test_own_part_of_the_protocol_opens_once_it_is_final_and_only_to_its_applicant(call: Competition) -> None:
     office, application = call.office, await call.apply("1000000.00")
     sitting = await call.begin_sitting(application)

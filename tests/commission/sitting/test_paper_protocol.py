@@ -92,6 +92,7 @@ async def body(office: CommissionDriver) -> PaperBody:
     return body
 
 
+@pytest.mark.typesets
 async def test_secretary_alone_makes_the_protocol_final(body: PaperBody) -> None:
     office = body.office
     application = await office.create_admitted_application()
@@ -183,6 +184,7 @@ async def test_party_is_recognised_by_iin_and_the_approval_is_the_secretarys_tas
     assert await enter_scan(office, sitting, digest, approved="true") == "approver-is-barred"
 
 
+@pytest.mark.typesets
 async def test_approval_on_paper_waits_for_the_hearing(office: CommissionDriver) -> None:
     held = await hold_sitting(office, json.loads(load_test_edition().text))
     await held.switch_policy_on()

@@ -141,6 +141,7 @@ async def test_demo_register_answers_unless_another_agency_does(counter: IntakeC
     assert (await admit(counter, application)).status_code == 200
 
 
+@pytest.mark.typesets
 async def test_application_is_refused_once_every_gateway_reports_it_unpaid(counter: IntakeClient) -> None:
     application = await counter.register_application(procedure=PAID_PROCEDURE)
     first, second = [await add_register(counter, "fee-paid", procedure=PAID_PROCEDURE) for _ in range(2)]

@@ -15,6 +15,7 @@ from tests.intake.intake_client import OTHER_IIN, PREFIX, PROVIDER, SAMPLE_PDF, 
 
 
 class TestReceiptDocument:
+    @pytest.mark.typesets
     async def test_receipt_shows_number_applicant_time_documents_clerk_and_code(self, counter: IntakeClient) -> None:
         clerk = await counter.create_official(OTHER_IIN, AccountRoleGrant(role=Role.CHANCELLERY, provider=PROVIDER))
         counter.accounts[Role.CHANCELLERY] = clerk
@@ -53,6 +54,7 @@ class TestReceiptDocument:
         response = await counter.client.post(f"{PREFIX}/papers/checks", files={"file": ("a.pdf", SAMPLE_PDF)})
         assert response.json() == {"found": "without-seal"}
 
+    @pytest.mark.typesets
     async def test_receipt_found_by_verification_code_omits_the_cabinet_code(
         self, counter: IntakeClient, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -82,6 +84,7 @@ class TestReceiptDocument:
         for code in (unissued_code, "00000-00000-000", "%20"):
             assert (await counter.client.get(f"{PREFIX}/papers/codes/{code}")).status_code == 404
 
+    @pytest.mark.typesets
     async def test_receipt_shows_the_cabinet_and_verification_urls(
         self, counter: IntakeClient, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -96,6 +99,7 @@ class TestReceiptDocument:
         path = f"/applications/{await counter.register_application()}/receipt/paper"
         assert (await counter.get(path)).content == (await counter.get(path)).content
 
+    @pytest.mark.typesets
     async def test_receipt_shows_the_cabinet_code_only_to_the_counter_clerk(self, counter: IntakeClient) -> None:
         application = await counter.register_application()
         path = f"/applications/{application}/receipt"
@@ -105,6 +109,7 @@ class TestReceiptDocument:
 
 
 class TestRefusalDocument:
+    @pytest.mark.typesets
     async def test_refusal_document_has_its_title_the_ground_and_the_officials_reasons(
         self, counter: IntakeClient
     ) -> None:
@@ -117,6 +122,7 @@ class TestRefusalDocument:
         assert REFUSAL_BODY["reasons"] in pdf_text
         assert "Мотивированный ответ об отказе" in pdf_text
 
+    @pytest.mark.typesets
     async def test_refusal_document_is_rendered_once_and_stored(
         self, counter: IntakeClient, monkeypatch: pytest.MonkeyPatch
     ) -> None:

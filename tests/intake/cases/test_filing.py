@@ -194,6 +194,7 @@ class TestFiling:
         for signature in ("қол", " ", "0000", "-----BEGIN CMS-----", (await visitor.sign("-"))[:400]):
             assert (await visitor.file_draft(signer_iin=None, signature=signature)).json()["code"] == "signature-broken"
 
+    @pytest.mark.typesets
     async def test_application_filed_without_a_certificate_says_so_in_its_pdf(self, visitor: OnlineApplicant) -> None:
         await (await (await visitor.start_draft()).fill_draft()).file_draft(signer_iin=None)
         assert "без ЭЦП" in extract_pdf_text(
@@ -222,6 +223,7 @@ class TestFiling:
 
 
 class TestOnlineApplicationDocuments:
+    @pytest.mark.typesets
     async def test_filed_pdf_matches_the_preview_and_embeds_a_verifiable_signature(
         self, visitor: OnlineApplicant
     ) -> None:
@@ -241,6 +243,7 @@ class TestOnlineApplicationDocuments:
         form = next(d for d in filed["documents"] if d["code"] == "application-form")
         assert form["digest"] in enclosed["text.json"].decode()
 
+    @pytest.mark.typesets
     async def test_application_form_states_the_representatives_powers(self, visitor: OnlineApplicant) -> None:
         await (await visitor.start_draft()).fill_draft()
         representative = {"name": "Дана Омарова", "number": OTHER_IIN, "until": "2020-06-01", "signs": True}
@@ -250,6 +253,7 @@ class TestOnlineApplicationDocuments:
         assert (await visitor.get_draft())["parts"][-1]["says"][0]["value"] == "Дана Омарова"
         assert "Вправе подписать договор" in extract_pdf_text((await visitor.get("paper")).content)
 
+    @pytest.mark.typesets
     async def test_receipt_of_an_online_application_names_no_clerk(self, visitor: OnlineApplicant) -> None:
         await (await visitor.start_draft()).fill_draft()
         filed = await file_and_get_application(visitor)
@@ -344,6 +348,7 @@ class TestFilingWhileOcspIsUnavailable:
         )
         assert data.json()["received_at"] == "2019-11-15T11:59:00Z"
 
+    @pytest.mark.typesets
     async def test_pending_submission_keeps_the_edition_and_pdf_that_were_signed(
         self, pending_applicant: OnlineApplicant, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -361,6 +366,7 @@ class TestFilingWhileOcspIsUnavailable:
         )
 
     @pytest.mark.parametrize("is_large", [pytest.param(False, marks=pytest.mark.exhaustive), True])
+    @pytest.mark.typesets
     async def test_revocation_lists_confirm_the_signature_now_and_later(
         self, pending_applicant: OnlineApplicant, tmp_path: Path, is_large: bool
     ) -> None:

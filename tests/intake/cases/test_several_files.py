@@ -4,6 +4,8 @@ import json
 from functools import partial
 from typing import Any
 
+import pytest
+
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
@@ -68,6 +70,7 @@ async def test_signature_covers_every_file_and_officials_open_them_all(visitor: 
     assert (await visitor.counter.get(f"/applications/{application}/documents/{back}")).content == PAGES[1]
 
 
+@pytest.mark.typesets
 async def test_counter_joins_entries_with_one_code_and_the_receipt_counts_them(counter: IntakeClient) -> None:
     a, b, c = await upload_pages(counter, 3)
     package = build_package({"digest": a, "more_digests": [b]}, {"digest": c})

@@ -141,6 +141,7 @@ async def test_waiver_at_the_counter_needs_a_scan_and_cannot_precede_the_announc
     assert f"intake:{application}" in [problem.subject for problem in missing]
 
 
+@pytest.mark.typesets
 async def test_unpaid_fee_is_announced_and_left_to_the_executor(counter: IntakeClient) -> None:
     procedure = build_short_grant().edition.code
     application = await register(counter, "2025-12-01 10:00", procedure)

@@ -3,6 +3,7 @@
 from unittest.mock import patch
 
 import httpx
+import pytest
 
 from services.portal.api_client import ApiClient, ApiError
 from shared.identity.roles import AccountRoleGrant, Role
@@ -52,6 +53,7 @@ async def print_all_with_one_failing_paper(portal, application):
         assert " ".join(extract_pdf_text(await page.download("a", "Print the others")).split()).count(REASONS) == 1
 
 
+@pytest.mark.typesets
 async def test_pages_refuse_only_after_the_clerk_has_handed_over(installation):
     told, lost, scripted = [await announce_to_stranger(installation) for _ in range(3)]
     await told.set_clock("2026-03-11 10:00")

@@ -21,6 +21,7 @@ async def search(installation: Installation, number: str) -> list[Json]:
     return list((await installation.send_ok("executor", f"{PACKAGES}/searches", {"number": number}))["items"])
 
 
+@pytest.mark.typesets
 async def test_record_at_the_counter_is_encrypted_found_printed_and_erased(installation: Installation) -> None:
     await installation.set_clock(REGISTERED_AT)
     number, store = installation.new_iin(), installation.system.nodes["intake"].store

@@ -69,6 +69,7 @@ async def test_earlier_help_and_the_account_are_shown_to_the_provider_only(insta
     assert (len(history["items"]), history["helped_this_year"], history["sum_this_year"]) == (1, False, "0.00")
 
 
+@pytest.mark.typesets
 async def test_corrected_report_keeps_its_files_and_adds_new_ones(installation: Installation) -> None:
     case = await prepare_example_case(installation, HARDSHIP)
     await case.stage.move_demo_clock(case.parse_local_time("2015-11-23 10:00"))
@@ -102,6 +103,7 @@ async def test_corrected_report_keeps_its_files_and_adds_new_ones(installation: 
 
 
 @pytest.mark.usefixtures("paper_sittings")
+@pytest.mark.typesets
 async def test_refusal_has_a_letterhead_and_remedies_and_never_changes(installation: Installation) -> None:
     case = await prepare_example_case(installation, HARDSHIP)
     case = ExampleCaseDriver(case.stage, load_example_case(HARDSHIP, "refused")[1])

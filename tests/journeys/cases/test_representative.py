@@ -40,6 +40,7 @@ async def filing(installation: Installation, shared_grant: ApplicationDriver) ->
     return shared_grant
 
 
+@pytest.mark.typesets
 async def test_representative_signs_the_contract_as_the_applicant_and_is_named_on_it(
     installation: Installation, filing: ApplicationDriver
 ) -> None:

@@ -145,6 +145,7 @@ async def test_answers_follow_a_member_of_a_corrected_household(installation: In
     assert list_pointers(problem) == {"/project/household.3.born"}
 
 
+@pytest.mark.typesets
 async def test_report_keeps_or_replaces_its_answers_when_corrected(installation: Installation) -> None:
     case = await prepare_family(installation)
     executor, path = (

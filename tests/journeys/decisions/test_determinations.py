@@ -93,6 +93,7 @@ async def test_benefit_choice_shows_its_unit_and_limit(undecided: ExampleCaseDri
     assert choice["title"] == "Subsidy for a greenhouse (up to 500\N{NO-BREAK SPACE}000 tenge), every half-year"
 
 
+@pytest.mark.typesets
 async def test_receiving_service_centre_prints_and_hands_out_the_permit(installation: Installation) -> None:
     case = await play_until_before(installation, WELL, "notify")
     centre, provider = (
@@ -148,6 +149,7 @@ async def refuse_correction(
 
 
 class TestReportCorrection:
+    @pytest.mark.typesets
     async def test_corrected_report_updates_cabinet_document_and_refusal_grounds(
         self, installation: Installation
     ) -> None:
@@ -227,6 +229,7 @@ CORRECTION_REASON = {"correction": "Опечатка."}
 
 
 class TestDeterminationCorrection:
+    @pytest.mark.typesets
     async def test_correction_updates_budget_document_and_notice_until_notification(
         self, installation: Installation
     ) -> None:

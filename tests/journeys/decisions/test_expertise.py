@@ -402,6 +402,7 @@ class TestFiledConclusion:
         [conclusion] = (await get_expertise(convened))["conclusions"]
         assert (conclusion["number"], conclusion["intact"], conclusion["corrects"]) == (1, True, None)
 
+    @pytest.mark.typesets
     async def test_invited_member_reads_the_signed_conclusion_on_the_voting_card(
         self, installation: Installation, convened: StepwiseDriver
     ) -> None:
@@ -415,6 +416,7 @@ class TestFiledConclusion:
         by_code = await installation.http.post(f"{EXPERTISE}/papers/codes/downloads", json={"code": code})
         assert extract_pdf_text(by_code.content) == text
 
+    @pytest.mark.typesets
     async def test_letterhead_keeps_the_institutes_name_at_signing(self, convened: StepwiseDriver) -> None:
         head = await convened.stage.get_client("head")
         for paper in ("paper", "copy/paper"):
@@ -550,6 +552,7 @@ async def test_unreadable_case_is_withheld_and_logged(
 class TestExpertsWork:
     """One case goes from a draft to an erasure, and each stage shows who may read what."""
 
+    @pytest.mark.typesets
     async def test_expert_works_unseen_by_the_applicant(self, installation: Installation) -> None:
         case = await play_until_experts_assigned(installation)
         await installation.wait_until_consistent(case.application)

@@ -74,6 +74,7 @@ class TestGrantedByCouncil:
 
 @pytest.mark.usefixtures("paper_sittings")
 class TestRefusedByCouncil:
+    @pytest.mark.typesets
     async def test_reasoned_refusal_can_be_complained_of_from_its_issue(self, installation: Installation) -> None:
         """The refusal is prepared on Friday 29 November 2024 and issued on Tuesday 3 December."""
         acts = json.loads(json.dumps(EXTRACT_ACTS).replace("2019", "2024"))
@@ -92,6 +93,7 @@ class TestRefusedByCouncil:
         assert decision
         assert (decision.explains_complaint, decision.told_at and decision.told_at.date()) == (True, date(2024, 12, 3))
 
+    @pytest.mark.typesets
     async def test_refusal_without_a_signing_step_is_signed_by_the_official_who_prepares_it(
         self, installation: Installation
     ) -> None:

@@ -29,6 +29,7 @@ async def application(installation: Installation) -> AsyncIterator[str]:
     await stage.move_demo_clock(before)
 
 
+@pytest.mark.typesets
 async def test_act_names_its_members_and_each_body_gets_a_letter(installation: Installation, application: str) -> None:
     path, executor = (
         f"{EXPERTISE}/applications/{application}",

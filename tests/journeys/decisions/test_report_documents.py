@@ -30,6 +30,7 @@ async def play_until_income_report(installation: Installation) -> ExampleCaseDri
     return case
 
 
+@pytest.mark.typesets
 async def test_reports_are_readable_by_case_readers_and_by_verification_code(installation: Installation) -> None:
     """The income threshold is 60 % of 21 364 tenge, which is 12 818.40."""
     case = await play_until_income_report(installation)

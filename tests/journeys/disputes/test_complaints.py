@@ -4,6 +4,8 @@ import asyncio
 import re
 from decimal import Decimal
 
+import pytest
+
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.disputes.short_cases import (
     play_case,
@@ -67,6 +69,7 @@ async def test_debt_is_not_asked_for_during_a_complaint_and_goes_with_the_stop(i
     assert [await case.count_events(name) for name in ("GrantResumed", "DecisionCancelled")] == [1, 0]
 
 
+@pytest.mark.typesets
 async def test_late_complaint_is_taken_and_lateness_counts_from_the_real_receipt(installation: Installation) -> None:
     case = await play_refusal(installation)
     await case.move_clock("2026-06-15 10:00")
@@ -95,6 +98,7 @@ async def test_late_complaint_is_taken_and_lateness_counts_from_the_real_receipt
     assert (found.json()["kind"], found.json()["number"]) == ("complaint-receipt", posted["number"])
 
 
+@pytest.mark.typesets
 async def test_court_cancels_a_refusal_after_the_complaint_was_dismissed(installation: Installation) -> None:
     case = await play_refusal(installation)
     complaint, decision = await case.complain(), {"scans": [await case.upload_scan()], **REASONS}

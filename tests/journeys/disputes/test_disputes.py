@@ -3,6 +3,8 @@
 import re
 from uuid import UUID
 
+import pytest
+
 from reglament.client.client import Client
 from reglament.examples.format import ScriptedCaseAction
 from services.intake.agencies.feed.disputes import convert_dispute_event_for_agencies
@@ -61,6 +63,7 @@ async def compose_latest_email(installation: Installation, applicant: Client, ap
     return f"{email['Subject']}\n{email.get_content()}"
 
 
+@pytest.mark.typesets
 async def test_representative_objects_and_complains_until_the_power_ends(installation: Installation) -> None:
     heard = await begin_heard_case(installation)
     await heard.set_clock("2026-03-05 15:00")
@@ -111,6 +114,7 @@ async def test_nobody_is_erased_during_a_hearing_and_nothing_of_it_outlives_the_
     assert (await installation.send(case.clerk, letter, method="GET")).status_code == 404
 
 
+@pytest.mark.typesets
 async def test_emails_and_file_tell_the_whole_dispute(installation: Installation) -> None:
     heard = await begin_heard_case(installation)
     await heard.set_clock("2026-03-05 15:00")
@@ -154,6 +158,7 @@ async def test_emails_and_file_tell_the_whole_dispute(installation: Installation
     assert f"cancelled on 04.05.2026. The application went on as case {successor}" in files["00 Index.html"].decode()
 
 
+@pytest.mark.typesets
 async def test_complaints_documents_do_not_change_with_the_applicants_name(installation: Installation) -> None:
     case = await play_case(installation)
     await case.move_clock("2026-03-16 09:00")
@@ -168,6 +173,7 @@ async def test_complaints_documents_do_not_change_with_the_applicants_name(insta
     )
 
 
+@pytest.mark.typesets
 async def test_clerk_retracts_a_mistaken_dismissal_and_records_the_right_decision(installation: Installation) -> None:
     case = await play_refusal(installation)
     await case.move_clock("2026-05-04 10:00")

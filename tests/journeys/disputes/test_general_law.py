@@ -98,6 +98,7 @@ async def refused_case(installation: Installation) -> StepwiseDriver:
     return case
 
 
+@pytest.mark.typesets
 async def test_refusal_names_its_ground_and_says_where_and_by_when_to_complain(
     installation: Installation, refused_case: StepwiseDriver
 ) -> None:
@@ -148,6 +149,7 @@ async def test_own_template_without_the_note_gives_six_months(
     assert shown["remedies"]["complain_by"] == last_day
 
 
+@pytest.mark.typesets
 async def test_grant_and_its_stop_say_how_to_complain(installation: Installation) -> None:
     case = await play_decision(installation, GRANT)
     applicant = await case.get_applicant_client()
@@ -164,6 +166,7 @@ async def test_grant_and_its_stop_say_how_to_complain(installation: Installation
     assert "12.06.2026" in next(message["text"] for message in messages if message["template"] == "grant-stopped")
 
 
+@pytest.mark.typesets
 async def test_chancellery_passes_up_a_file_without_the_whole_protocol_or_the_login_code(
     installation: Installation, refused_case: StepwiseDriver
 ) -> None:
@@ -183,6 +186,7 @@ async def test_chancellery_passes_up_a_file_without_the_whole_protocol_or_the_lo
 @pytest.mark.parametrize(
     ("votes", "kind"), [({"in_favour": 5}, "extract"), ({"in_favour": 1, "against": 4}, "refusal")]
 )
+@pytest.mark.typesets
 async def test_result_of_a_council_says_how_to_complain(
     installation: Installation, votes: dict[str, int], kind: str
 ) -> None:

@@ -42,6 +42,7 @@ async def read_listed_time_to_object(case: HeardCase) -> str | None:
 
 
 @pytest.mark.usefixtures("paper_sittings")
+@pytest.mark.typesets
 async def test_refusal_waits_for_the_hearing_and_answers_the_objection(installation: Installation) -> None:
     case = await prepare_heard_case(installation)
     await case.set_clock("2026-03-05 15:00")

@@ -82,6 +82,7 @@ async def win_million(installation: Installation, name: str) -> Chain:
     return chain
 
 
+@pytest.mark.typesets
 async def test_paid_contract_becomes_a_debt_until_a_complaint_restores_it(installation: Installation) -> None:
     chain = await win_million(installation, "revoked-contract")
     await chain.play(
@@ -132,6 +133,7 @@ async def test_paid_contract_becomes_a_debt_until_a_complaint_restores_it(instal
     )
 
 
+@pytest.mark.typesets
 async def test_closed_contract_is_restored_by_a_successor(installation: Installation) -> None:
     chain = await win_million(installation, "revoked-draft")
     assert ((await revoke(chain))["status"]["code"], await chain.get_reserved()) == ("closed", "0.00")
@@ -139,6 +141,7 @@ async def test_closed_contract_is_restored_by_a_successor(installation: Installa
     assert (await chain.move_to_successor())["succession"]["least"] == "1000000.00"
 
 
+@pytest.mark.typesets
 async def test_late_letter_extends_the_time_to_object(installation: Installation) -> None:
     """The letter arrives on Wednesday 8 April, so the third working day after it is Monday the 13th."""
     chain = await begin_unpaid_grant(installation)
@@ -161,6 +164,7 @@ async def test_late_letter_extends_the_time_to_object(installation: Installation
     assert await chain.send_refused("clerk", f"{path}/hearing/objections", text="Келіспеймін.") == "hearing-over"
 
 
+@pytest.mark.typesets
 async def test_only_a_complaint_resumes_a_revoked_benefit(installation: Installation) -> None:
     chain = await begin_chain(installation)
     await chain.play(DECISION | {"what": "hardship", "count": "40"}, {"do": "notify", "at": "2026-03-11 11:00"})

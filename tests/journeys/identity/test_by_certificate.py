@@ -44,6 +44,7 @@ async def prepare_example_case(installation: Installation, code: str, name: str)
 
 @pytest.mark.exhaustive
 @pytest.mark.parametrize(("code", "name"), PORTAL_CASES, ids=str)
+@pytest.mark.typesets
 async def test_portal_case_matches_its_example_case_and_its_result_is_signed(
     installation: Installation, code: str, name: str
 ) -> None:
@@ -60,6 +61,7 @@ async def test_portal_case_matches_its_example_case_and_its_result_is_signed(
         ("sozak-2015/memorial-days", ("decision",)),
     ],
 )
+@pytest.mark.typesets
 async def test_reports_and_decisions_of_single_officials_are_signed(
     installation: Installation, code: str, signed: tuple[str, ...]
 ) -> None:
@@ -68,6 +70,7 @@ async def test_reports_and_decisions_of_single_officials_are_signed(
     assert count_valid_signatures(await download_signed_documents(case)).items() >= dict.fromkeys(signed, 1).items()
 
 
+@pytest.mark.typesets
 async def test_home_visit_and_income_reports_are_signed(installation: Installation) -> None:
     case = await prepare_example_case(installation, "sozak-2015/hardship", "granted")
     await play_acts(case, until="convene")
@@ -87,6 +90,7 @@ async def test_first_demo_case_signs_with_certificates_and_is_printed_to_its_end
 
 
 @pytest.mark.exhaustive
+@pytest.mark.typesets
 async def test_counter_and_portal_give_the_same_events_cabinet_and_documents(installation: Installation) -> None:
     """The only difference is the application form, which we generate only if it was filled in on the portal."""
     _, example_case = load_example_case(PROCEDURE, "portal-refused")
@@ -117,6 +121,7 @@ async def test_counter_and_portal_give_the_same_events_cabinet_and_documents(ins
     assert results[0] == results[1]
 
 
+@pytest.mark.typesets
 async def test_signers_must_use_their_own_key_and_documents_show_signatures(
     installation: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

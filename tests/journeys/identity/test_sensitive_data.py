@@ -278,6 +278,7 @@ async def assert_erasure_leaves_nothing(
     await assert_read_models_hold_nothing(installation, case.application, secrets)
 
 
+@pytest.mark.typesets
 async def test_citizens_case_signed_by_certificate_opens_after_erasure(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -48,6 +48,7 @@ def build_answers(income: str, *born: str) -> dict[str, str]:
 
 
 @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
+@pytest.mark.typesets
 async def test_child_turns_seven_from_filing_to_the_pay_list(installation: Installation) -> None:
     chain = await grant_assistance(installation, "child-turns-seven")
     assert await chain.get_reserved() == "28848.00"
@@ -72,6 +73,7 @@ async def test_next_quarter_is_indexed_when_its_line_is_entered(installation: In
         assert "overdrawn by 2\N{NO-BREAK SPACE}000" in page.text
 
 
+@pytest.mark.typesets
 async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installation: Installation) -> None:
     chain = await grant_assistance(installation, "recalculated")
     path, head = (

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import parse_edition
 from tests.journeys.erasure import erase_applicant, open_path
@@ -46,6 +48,7 @@ async def list_commands(chain: Chain, api: str, official: str) -> dict[str, Json
     return {one["name"]: one for one in await chain.get(official, f"{api}/applications/{chain.application}/commands")}
 
 
+@pytest.mark.typesets
 async def test_departing_refusal_is_explained_at_every_stage(installation: Installation) -> None:
     chain = await file_family_of_seven(installation, "explained")
     assert "The calculation lacks these answers" in await read_page(chain, "executor")
@@ -111,6 +114,7 @@ async def test_commission_sees_the_calculated_sum(installation: Installation) ->
     assert await chain.get_reserved() == "12345.00"
 
 
+@pytest.mark.typesets
 async def test_check_cannot_refuse_on_a_false_ground(installation: Installation) -> None:
     edition = build_procedure_with_costs("checked-formula")
     procedure, named = edition["procedure"], {"title": TITLE, "assumed": True}

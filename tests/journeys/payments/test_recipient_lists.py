@@ -63,6 +63,7 @@ async def test_person_on_two_lists_is_paid_once_and_the_dead_are_not_paid(instal
     assert [line["number"] for line in search_result["items"]] == [number]
 
 
+@pytest.mark.typesets
 async def test_person_listed_twice_is_paid_once_and_shown_as_a_duplicate(installation: Installation) -> None:
     """Four rows, three people: 3 × 10 605 = 31 815."""
     aigul, bekzat, dana = [(installation.new_iin(), name) for name in ("Айгүл", "Бекзат", "Дана")]
@@ -109,6 +110,7 @@ async def test_interrupted_list_import_is_offered_again_until_complete(
 
 
 @pytest.mark.real_subprocess
+@pytest.mark.typesets
 async def test_only_granted_people_get_a_letter(installation: Installation) -> None:
     """5 MCI of 2016 are 5 × 2 121 = 10 605."""
     aigul, bekzat = (installation.new_iin(), "Айгүл Омарова"), (installation.new_iin(), "Бекзат Әлімов")
@@ -216,6 +218,7 @@ async def test_stopped_person_is_shown_as_struck_and_not_erased_while_in_debt(in
     assert [(line["name"], line["number"]) for line in lines] == [("Бекзат", kept), (None, None)]
 
 
+@pytest.mark.typesets
 async def test_list_pages_and_letters_can_be_filtered_by_rural_district(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -83,6 +83,7 @@ async def awaiting_income(installation: Installation) -> tuple[ExampleCaseDriver
     return case, await play_acts(case, until="compute-income")
 
 
+@pytest.mark.typesets
 async def test_case_shows_the_household_and_the_receipt_mentions_originals(
     awaiting_income: tuple[ExampleCaseDriver, Json],
 ) -> None:

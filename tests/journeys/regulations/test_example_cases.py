@@ -147,6 +147,7 @@ async def check_documents(installation: Installation, driver: ExampleCaseDriver,
 
 
 @pytest.mark.parametrize(("mode", "code", "name"), list(list_runs()), indirect=["mode"])
+@pytest.mark.typesets
 async def test_case_matches_its_example_case(
     installation: Installation, code: str, name: str, exhaustive: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -185,6 +186,7 @@ async def test_unexpected_refusal_names_its_code_and_its_action(installation: In
 
 
 @pytest.mark.exhaustive
+@pytest.mark.typesets
 async def test_act_uploaded_as_an_archive_needs_no_local_folder(installation: Installation, tmp_path: Path) -> None:
     """The act's extract is rendered with the template from the archive."""
     folder = copy_act(tmp_path)

@@ -125,6 +125,7 @@ def build_lots(name: str) -> PublishedEdition:
 
 
 @pytest.mark.exhaustive
+@pytest.mark.typesets
 async def test_lot_has_one_contract_whoever_declines_and_complains(installation: Installation) -> None:
     call = await Call.open(installation, build_lots("lots"))
     first, second = [await call.apply(lot="Stall 1") for _ in range(2)]

@@ -29,6 +29,7 @@ async def send_first_case_back(sitting: HardshipSitting) -> None:
     await sitting.send("head", f"{COMMISSION}/determinations/{sitting.cases[0].application}/referral", REASON)
 
 
+@pytest.mark.typesets
 async def test_table_is_recorded_whole_or_not_at_all(installation: Installation) -> None:
     sitting = await convene_unexamined_sitting(installation, 4)
     chair, deputy, *others = sitting.members
