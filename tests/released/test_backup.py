@@ -37,7 +37,7 @@ from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.server
 
-BACKUPS = variations(RELEASES, always=[RELEASES[1], RELEASES[-1]])
+BACKUPS = variations(RELEASES, always=[RELEASES[1], *RELEASES[-2:]])
 with_backups = partial(pytest.mark.parametrize, "restored", indirect=True, ids=lambda release: release.name)
 EVERY_RELEASE = with_backups(BACKUPS)
 EARLY_RELEASES = with_backups(BACKUPS[:2])
