@@ -198,23 +198,25 @@ class Player:
             must_fit
             and move.do not in COMMANDS_THAT_CHOOSE_A_BENEFIT
             and await self.find_accepted_input(move, offer) is None
-            and not await self._is_lower_sum_possible_after_hearing(move, offer)
-            and not await self._is_successor_waiting_for_budget(move, offer)
+            and not await self._is_sum_only_limited_by_budget(move, offer)
         ):
             raise Violation(f"offered-but-impossible {move.do}", f"{code}: {problem.get('errors') or problem['title']}")
         return False
 
-    async def _is_lower_sum_possible_after_hearing(self, move: Move, offer: Json) -> bool:
-        """The budget may allow only a sum below the calculation, which must be announced first.
+    async def _is_sum_only_limited_by_budget(self, move: Move, offer: Json) -> bool:
+        """The budget may allow only a sum below a cancelled grant, or one that must be announced first.
 
-        Then nothing else may refuse a sum, the announcement must be possible, and the grant must pass without that guard.
+        In either case, the grant must pass without the guard that explains its refusal.
         """
         if "departure_sum" not in offer["form"]["properties"]:
             return False
         body = self.world.resolve(fill_plainly(offer["form"], {}))
         bodies = [body | {"departure_sum": tenge} for tenge in (SMALLEST_SUM, *SUMS)]
-        codes = {(await self._send(move, offer, one, is_dry_run=True)).json().get("code") for one in bodies}
-        if codes != {"lower-sum-not-announced", "budget-spent"}:
+        codes = [(await self._send(move, offer, one, is_dry_run=True)).json().get("code") for one in bodies]
+        if codes[0] == "less-than-before":
+            with patch.object(YearlyBudget, "reserve_money", YearlyBudget.reserve_spent_money):
+                return await self.find_accepted_input(move, offer) is not None
+        if set(codes) != {"lower-sum-not-announced", "budget-spent"}:
             return False
         announcing = Move("intend-refusal", at=move.at, by=move.by)
         announcement = await self.find_offer(announcing)
@@ -222,16 +224,6 @@ class Player:
             return False
         with patch.object(determination, "require_lower_sum_heard", return_value=()):
             return (await self._send(move, offer, bodies[0], is_dry_run=True)).is_success
-
-    async def _is_successor_waiting_for_budget(self, move: Move, offer: Json) -> bool:
-        """The budget may allow only a sum below the cancelled grant. Then nothing but the budget may stop a higher one."""
-        if "departure_sum" not in offer["form"]["properties"]:
-            return False
-        body = self.world.resolve(fill_plainly(offer["form"], {"departure_sum": SMALLEST_SUM}))
-        if (await self._send(move, offer, body, is_dry_run=True)).json().get("code") != "less-than-before":
-            return False
-        with patch.object(YearlyBudget, "reserve_money", YearlyBudget.reserve_spent_money):
-            return await self.find_accepted_input(move, offer) is not None
 
     async def _send(self, move: Move, offer: Json, body: Json, is_dry_run: bool = False) -> httpx.Response:
         """Send the command. Raises Violation if it is accepted although its offered schema refuses the body."""

@@ -74,7 +74,7 @@ async def test_one_seed_gives_one_history(office: Office) -> None:
 
 
 async def test_fault_is_found_and_shrunk(office: Office, monkeypatch: pytest.MonkeyPatch, exhaustive: bool) -> None:
-    """Shrinking replays this history dozens of times, so `make test` shrinks the shorter one below."""
+    """Shrinking replays this history dozens of times, so `make test-system` shrinks the shorter one below."""
     monkeypatch.setattr(BenefitChain, "was_stop_undone", lambda *_: False)
     monkeypatch.setattr(BenefitChain, "was_stop_quashed", lambda *_: False)
     register, *rest = needed = load_history("quashed-stop-stays-undone")
@@ -184,3 +184,15 @@ async def test_successor_waits_for_the_budget_that_its_least_sum_needs(office: O
     assert_invariants_held(history)
     assert history.player.refusals == {(grant.do, "budget-spent"): 1}
     assert history.moves == [*moves, raise_budget, grant]
+
+
+async def test_waiting_for_the_budget_excuses_no_other_obstacle(
+    office: Office, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The product is made to refuse the successor's grant even after the budget has accepted it."""
+    *moves, _, grant = load_history("successor-is-granted-after-the-budget-is-raised")
+    history = await replay(office, moves, "moves")
+    offer = await history.player.find_offer(grant)
+    monkeypatch.setattr(determination, "queue_departure", AsyncMock(side_effect=DepartureCannotBeConfirmed))
+    with pytest.raises(Violation, match="offered-but-impossible grant-departing"):
+        await history.player.play(grant, offer)

@@ -120,7 +120,7 @@ class Chain:
     A refund is money for the `refund_slot`, which the latest repayment settled. The slot stays once there are
     `refund_write_offs`, which forgive a refund. The `refused_family` was above the poverty line. `forfeits` has what each
     demand and each voluntary return takes from the grant, and `paid_by_contract` what the office knows to be paid and
-    not repaid. `withdrawn` has the last decision that was taken back, whose stops can still be contested.
+    not repaid. `withdrawn` is the last decision that was taken back, whose stops can still be contested.
     """
 
     kind: str
@@ -128,7 +128,7 @@ class Chain:
     received: date
     added_mci: int
     decisions: list[Decision] = field(default_factory=list)
-    withdrawn: list[Decision] = field(default_factory=list)
+    withdrawn: Decision | None = None
     stops: set[Stop] = field(default_factory=set)
     undone: set[Stop] = field(default_factory=set)
     quashed: set[Stop] = field(default_factory=set)
@@ -238,7 +238,7 @@ class Chain:
 
     def find_stops(self, case: str, ground: str, since: date | None) -> set[Stop]:
         """Return the reports that make up one stop in this case, by default the ground's earliest."""
-        decisions = self.decisions or self.withdrawn
+        decisions = self.decisions or filter(None, [self.withdrawn])
         one_time = [one.day.replace(day=1) for one in decisions if one.case == case and ONCE in one.sums]
         starts = {stop: min([stop.month, *one_time]) for stop in self.stops if stop.ground == ground}
         start = min([since.replace(day=1), *one_time]) if since else min(starts.values(), default=None)

@@ -254,7 +254,7 @@ class Ledger:
 
     def withdraw(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
-        chain.withdrawn = [decision for decision in chain.decisions if decision.case == fact.case] or chain.withdrawn
+        chain.withdrawn = next((one for one in chain.decisions if one.case == fact.case), chain.withdrawn)
         chain.decisions = [decision for decision in chain.decisions if decision.case != fact.case]
         chain.refused_family = None
         if not chain.decisions:
