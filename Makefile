@@ -1,14 +1,13 @@
-# `make run` starts Reglament and runs one case. `make quick` and `make test` check it. `make help` lists all targets.
+# `make run` starts Reglament and runs one case. `make test` and `make test-system` check it. `make help` lists all targets.
 IS_SUPPORTED_PYTHON := -c 'import pip, sys; sys.exit(not (3, 11) <= sys.version_info[:2] <= (3, 14))'
 VENV := .venv
 BIN := $(VENV)/bin
 PIP := $(BIN)/pip --disable-pip-version-check --quiet
-# On two cores, a third worker uses the time in which the others wait for servers.
-TEST_WORKERS := 3
-PYTEST_PARALLEL := $(BIN)/pytest -n $(TEST_WORKERS) --no-loadscope-reorder
+TEST_WORKERS := auto
+PYTEST_PARALLEL = $(BIN)/pytest -n $(TEST_WORKERS) --no-loadscope-reorder $(ARGS)
 
 .DEFAULT_GOAL := help
-.PHONY: help install run demo stack docs screenshots bundle quick test-area test parallel-tests test-all coverage prerequisites browser prometheus torture simulate fuzz fuzz-rules bench lint types lock audit clean
+.PHONY: help install run demo stack docs screenshots bundle quick test-area test package-tests test-system test-all coverage prerequisites browser prometheus torture simulate fuzz fuzz-rules bench lint types lock audit clean
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 15
@@ -53,30 +52,34 @@ types: $(VENV)/.installed-test ## check types with mypy in strict mode
 	@$(BIN)/mypy
 
 # The tests start hundreds of Python processes. Let them share compiled bytecode.
-quick test-area test parallel-tests test-all coverage torture simulate: export PYTHONDONTWRITEBYTECODE :=
+quick test-area test package-tests test-system test-all coverage torture simulate: export PYTHONDONTWRITEBYTECODE :=
 
 quick: lint types ## run lint, types and the tests that need no server or browser
 	@$(PYTEST_PARALLEL) -q -m "not server"
 
 test-area: $(VENV)/.installed-test ## run the tests of one folder or file below tests (AREA=commission/sitting)
-	@$(BIN)/pytest -q tests/$(or $(AREA),$(error Name the area, as in AREA=commission/sitting))
+	@$(BIN)/pytest -q tests/$(or $(AREA),$(error Name the area, as in AREA=commission/sitting)) $(ARGS)
 
 # mypy runs beside the tests, to use the processor while they wait for servers.
-test: prerequisites lint browser ## run lint, types and all tests except the exhaustive variations
-	@$(MAKE) --no-print-directory --jobs 2 types parallel-tests EXHAUSTIVE=$(EXHAUSTIVE)
+test: lint ## run lint, types, the tests of every package and service, and whole cases (ARGS=--last-failed)
+	@$(MAKE) --no-print-directory --jobs 2 types package-tests
 
-parallel-tests: $(VENV)/.installed-test
-	@$(PYTEST_PARALLEL) $(if $(EXHAUSTIVE),$(EXHAUSTIVE) -m "not alone")
+package-tests: $(VENV)/.installed-test
+	@$(PYTEST_PARALLEL) --suite packages
+
+test-system: browser ## run the tests of installations, Kafka, the simulation and the browser (ARGS=--last-failed)
+	@$(PYTEST_PARALLEL) --suite system
 
 test-all: EXHAUSTIVE := --exhaustive
-test-all: prometheus test ## run `make test` including the exhaustive variations
+test-all: prometheus browser lint types ## run `make test` and `make test-system` with the exhaustive variations
+	@$(PYTEST_PARALLEL) --exhaustive -m "not alone"
 	@$(BIN)/pytest --exhaustive -m alone tests/faults tests/machines
 
-coverage: browser ## run the tests of `make test`, and print the line and branch coverage of each area
+coverage: browser ## run the tests of `make test` and `make test-system`, and print each area's line and branch coverage
 	@$(PYTEST_PARALLEL) --cov --cov-report=json:build/coverage.json
 	@$(BIN)/python -m tests.support.coverage_table build/coverage.json
 
-prerequisites: ## install the system packages that the tests need, or print the command that does
+prerequisites: ## install the system packages that `make test-system` needs, or print the command that does
 	@EXHAUSTIVE=$(EXHAUSTIVE) tests/prerequisites.sh $(VENV) "$(PYTHON)"
 
 browser: prerequisites $(VENV)/.installed-test ## download Chromium for the browser tests if the system has none

@@ -1,17 +1,14 @@
-"""Pytest plugin that selects and schedules tests by their markers. `pyproject.toml` describes each marker."""
+"""Pytest plugin that selects tests by their markers and their suite. `pyproject.toml` describes each marker."""
 
-import json
 import os
 import subprocess
 from collections.abc import Generator, Sequence
 from pathlib import Path
-from tempfile import TemporaryDirectory
-from typing import Any
+from typing import Any, get_args
 
 import pytest
-from xdist.remote import Producer
-from xdist.scheduler import LoadScopeScheduling
-from xdist.workermanage import WorkerController
+
+from tests.suites import Suite, find_suite, may_have_tests
 
 SERVER_FIXTURES = {"postgres", "embedded_postgres", "own_postgres", "kafka", "bootstrap", "browser"}
 """A test that uses one of these fixtures, directly or through another fixture, gets the `server` marker."""
@@ -21,38 +18,16 @@ SERVER_PROGRAMS = {"initdb", "postgres", "java", "mvn", "docker", "node", "prome
 """Playwright starts the browser through `node`."""
 SERVER_COMMANDS = {"run", "demo", "stack", "serve", "restore"}
 """Subcommands of `reglament` that start a server."""
-FOLDERS_OF_AREAS = ("tests/browser/", "tests/journeys/", "tests/simulation/")
-"""The tests of each folder and subfolder share one installation per mode."""
-PATHS_BY_SHARED_PROGRAM = {
-    "Chromium": ("tests/browser/",),
-    "Kafka": (
-        "tests/kafka/",
-        "tests/telemetry/",
-        "tests/faults/test_crash_points.py",
-        "tests/faults/test_poison.py",
-        "tests/faults/test_transport_switch.py",
-        "tests/intake/agencies/test_kafka_delivery.py",
-    ),
-    "fork server": (
-        "tests/reglament/",
-        "tests/documents/test_seal.py",
-        "tests/eds/test_eds_check_cli.py",
-        "tests/faults/test_disk_full.py",
-        "tests/faults/test_killed.py",
-        "tests/faults/test_restored.py",
-        "tests/faults/test_starting_and_stopping.py",
-        "tests/released/test_backup.py",
-        "tests/stack/test_spawning.py",
-        "tests/stack/test_stack.py",
-    ),
-}
-"""The tests that need one of these programs go to one worker, so that it starts once. A missing path only costs time."""
+SYSTEM_FIXTURES = {"kafka", "browser"}
+SYSTEM_PROGRAMS = {"java", "mvn", "docker", "git", "ps", "ip", "nft", "localedef"}
+"""`make test` must pass on a machine without these."""
 
-_servers_forbidden = False
+_running_test: pytest.Item | None = None
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--exhaustive", action="store_true", help="also run the tests marked `exhaustive`")
+    parser.addoption("--suite", choices=get_args(Suite), help="run only the tests of `make test` or `make test-system`")
 
 
 @pytest.fixture(scope="session")
@@ -62,110 +37,73 @@ def exhaustive(pytestconfig: pytest.Config) -> bool:
 
 
 def pytest_configure() -> None:
-    """Check the `server` marker whenever a process starts. An audit hook would do too, but slows all tests down."""
+    """Check each process that a test starts. An audit hook would do too, but slows all tests down."""
     start_process = subprocess.Popen.__init__
 
     def check_and_start(process: subprocess.Popen[Any], args: Any, *more: Any, **options: Any) -> None:
-        fail_on_unmarked_server_start([args] if isinstance(args, str | Path) else args)
+        fail_on_forbidden_start([args] if isinstance(args, str | Path) else args)
         start_process(process, args, *more, **options)
 
     subprocess.Popen.__init__ = check_and_start
 
 
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Skip the files that have no test of the suite, because every worker would import them."""
+    suite = config.getoption("suite")
+    path = collection_path.relative_to(config.rootpath).as_posix()
+    is_foreign = suite and collection_path.match("test_*.py") and not may_have_tests(path, suite)
+    return True if is_foreign else None
+
+
 @pytest.hookimpl(wrapper=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Generator[None, None, None]:
-    """Derive markers before `-m` is applied. Afterwards, drop exhaustive tests and order the groups."""
+    """Derive markers before `-m` is applied. Afterwards, drop the other suite's tests and the exhaustive ones."""
     for item in items:
         uses_server_fixture = SERVER_FIXTURES.intersection(getattr(item, "fixturenames", ()))
         if uses_server_fixture or any(map(item.get_closest_marker, SERVER_MARKERS)):
             item.add_marker("server")
     yield
-    if not config.getoption("exhaustive"):
-        config.hook.pytest_deselected(items=[item for item in items if item.get_closest_marker("exhaustive")])
-        items[:] = [item for item in items if not item.get_closest_marker("exhaustive")]
-    items[:] = _order_by_group(items)
-    if groups_file := getattr(config, "workerinput", {}).get("groups_file"):
-        Path(groups_file).write_text(
-            json.dumps({item.nodeid: _find_shared_program(item) or _group(item) for item in items})
-        )
+    config.hook.pytest_deselected(items=[item for item in items if not _is_selected(item)])
+    items[:] = filter(_is_selected, items)
 
 
-def _order_by_group(items: list[pytest.Item]) -> list[pytest.Item]:
-    """Keep each group's tests together, so that its installation starts once.
-
-    The longest groups come first. The short files that need no server come last, so the workers finish together.
-    """
-    groups: dict[str, list[pytest.Item]] = {}
-    for item in items:
-        groups.setdefault(_group(item), []).append(item)
-
-    def rank(group: list[pytest.Item]) -> tuple[bool, ...]:
-        needs_server = any(item.get_closest_marker("server") for item in group)
-        return not needs_server, not _find_shared_program(group[0]), not group[0].nodeid.startswith(FOLDERS_OF_AREAS)
-
-    return [item for group in sorted(groups.values(), key=rank) for item in group]
+def _is_selected(item: pytest.Item) -> bool:
+    if item.get_closest_marker("exhaustive") and not item.config.getoption("exhaustive"):
+        return False
+    return item.config.getoption("suite") in (None, _find_own_suite(item))
 
 
-def _find_shared_program(item: pytest.Item) -> str | None:
-    return next((name for name, paths in PATHS_BY_SHARED_PROGRAM.items() if item.nodeid.startswith(paths)), None)
-
-
-def _group(item: pytest.Item) -> str:
-    """Name the group of tests that share a running installation, and should therefore go to the same worker."""
-    file = item.nodeid.partition("::")[0]
-    mode = item.callspec.params.get("mode", "embedded") if hasattr(item, "callspec") else "embedded"
-    if item.get_closest_marker("own_installation"):
-        return f"{file} {mode}"
-    if file.startswith(FOLDERS_OF_AREAS):
-        return f"{Path(file).parent} {mode}"
-    return file
-
-
-class GroupScheduling(LoadScopeScheduling):  # type: ignore[misc]
-    """Sends each group of tests to one worker.
-
-    The scheduler sees only test ids, so each worker writes the groups to a file when it has collected the tests.
-    xdist's own `loadgroup` mode has no effect with this version of pytest.
-    """
-
-    def add_node_collection(self, node: WorkerController, collection: Sequence[str]) -> None:
-        file = Path(node.workerinput["groups_file"])
-        self._groups: dict[str, str] = json.loads(file.read_text()) if file.exists() else {}
-        super().add_node_collection(node, collection)
-
-    def _split_scope(self, nodeid: str) -> str:
-        return self._groups.get(nodeid, nodeid)
-
-
-@pytest.hookimpl(optionalhook=True)
-def pytest_configure_node(node: WorkerController) -> None:
-    folder = TemporaryDirectory(prefix="reglament-test-groups-")
-    node.config.add_cleanup(folder.cleanup)
-    node.workerinput["groups_file"] = str(Path(folder.name) / "groups.json")
-
-
-@pytest.hookimpl(optionalhook=True)
-def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> GroupScheduling:
-    return GroupScheduling(config, log)
+def _find_own_suite(item: pytest.Item) -> Suite:
+    return find_suite(item.nodeid, needs_server=item.get_closest_marker("server") is not None)
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    global _servers_forbidden
-    _servers_forbidden = item.get_closest_marker("server") is None
+    global _running_test
+    _running_test = item
+    for fixture in SYSTEM_FIXTURES.intersection(getattr(item, "fixturenames", ())):
+        _fail_if_run_by_make_test(item, fixture)
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_teardown() -> None:
     """Allow everything during teardown, which also stops the servers of earlier tests."""
-    global _servers_forbidden
-    _servers_forbidden = False
+    global _running_test
+    _running_test = None
 
 
-def fail_on_unmarked_server_start(command: Sequence[str | Path]) -> None:
-    """Fail a test without the `server` marker just before it starts a server or a browser."""
-    if not _servers_forbidden:
+def fail_on_forbidden_start(command: Sequence[str | Path]) -> None:
+    """Fail a test just before it starts a program that its markers or its suite rule out."""
+    if _running_test is None:
         return
     words = [Path(os.fsdecode(word)).name for word in command]
-    if words[0] in SERVER_PROGRAMS or ("reglament" in words and SERVER_COMMANDS.intersection(words)):
+    is_server = words[0] in SERVER_PROGRAMS or ("reglament" in words and SERVER_COMMANDS.intersection(words))
+    if is_server and not _running_test.get_closest_marker("server"):
         pytest.fail(f"This test starts `{' '.join(words[:3])}`. Mark it with @pytest.mark.server.")
+    if words[0] in SYSTEM_PROGRAMS:
+        _fail_if_run_by_make_test(_running_test, words[0])
+
+
+def _fail_if_run_by_make_test(item: pytest.Item, needed: str) -> None:
+    if _find_own_suite(item) == "packages" and not item.get_closest_marker("exhaustive"):
+        pytest.fail(f"This test needs `{needed}`, but `make test` needs only Python. List its file in tests/suites.py.")

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Check the system packages that `make test` needs, before anything slow starts.
+# Check the system packages that `make test-system` needs, before anything slow starts.
 #
 #   prerequisites.sh VENV [PYTHON]
 #
@@ -69,7 +69,7 @@ elif [ "$(id -u)" = 0 ]; then
 elif sudo -n true 2>/dev/null; then
     sudo="sudo -n"
 else
-    echo "The tests need Python 3.11 to 3.14, Java 17 or later and some other system packages." >&2
+    echo "The system tests need Python 3.11 to 3.14, Java 17 or later and some other system packages." >&2
     echo "On Debian 12 or Ubuntu 24.04 and later, run this command, then try again:" >&2
     echo "  sudo apt-get update && sudo apt-get install --yes --no-install-recommends $missing" >&2
     exit 1

@@ -36,7 +36,7 @@ AUDITED_KINDS = {
     *("agency-renew", "disclosures", "evaluation-import", "comparison-body", "act-taken-over", "demonstration"),
     "balance",
 }
-"""The sample that `make test` checks for accessibility. `command` stands for all the forms that are built from a schema."""
+"""The sample that CI checks for accessibility. `command` stands for all the forms that are built from a schema."""
 PICTURE_PATTERN = re.compile(r"/diagrams/(wide|narrow)\.svg|/help/\w+/[\w-]+\.webp")
 READ_BROWSER_STORAGE_JS = (
     "() => JSON.stringify([location, document.cookie, {...localStorage}, {...sessionStorage}, history.state, name])"
@@ -115,7 +115,7 @@ def rotate_languages(sample: SamplePage) -> list[Language]:
 async def test_page_is_small_safe_and_readable(
     visitors: Visitors, layout: LayoutChecker, sample: SamplePage, exhaustive: bool
 ) -> None:
-    """`make test` reads the page in one language and on a phone, and only `AUDITED_KINDS` also on a wide screen.
+    """CI reads the page in one language and on a phone, and only `AUDITED_KINDS` also on a wide screen.
 
     The length of words matters on a phone, so only that width is repeated in other languages.
     """

@@ -1,4 +1,4 @@
-"""The check for system packages that starts `make test`, run with a PATH of fake programs."""
+"""The check for system packages that starts `make test-system`, run with a PATH of fake programs."""
 
 import shutil
 import subprocess

@@ -16,7 +16,7 @@ from tests.faults.stack import StackProcess
 from tests.support.law_today import local_time
 from tests.support.waiting import eventually
 
-pytestmark = [pytest.mark.server, pytest.mark.exhaustive]  # `make test` crashes an import in the simulated office
+pytestmark = [pytest.mark.server, pytest.mark.exhaustive]  # CI crashes an import in the simulated office
 
 PROVIDER = "/api/intake/v1/providers/sozak-social"
 IINS = sorted({make_valid_iin_or_bin(f"900101{serial}") for serial in range(30_000, 30_400)})[:300]

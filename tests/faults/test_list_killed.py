@@ -23,7 +23,7 @@ from tests.faults.process import SystemProcess
 from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
-pytestmark = [pytest.mark.server, pytest.mark.exhaustive]  # `make test` interrupts a list in test_money_crash_points.py
+pytestmark = [pytest.mark.server, pytest.mark.exhaustive]  # CI interrupts a list in test_money_crash_points.py
 
 IINS = sorted({make_valid_iin_or_bin(f"900101{path:05d}") for path in range(30_000, 31_500)})[:1204]
 """The list is processed in thirteen parts, and the last part has four people."""

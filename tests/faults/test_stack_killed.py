@@ -14,7 +14,7 @@ from tests.faults.journal import Journal
 from tests.faults.stack import StackProcess
 from tests.faults.stack_chaos import Operation, keep_down, rolling_restart, scale_workers, start_chaos_run
 
-pytestmark = [pytest.mark.alone, pytest.mark.exhaustive]  # `make test` kills the embedded system, in test_killed.py
+pytestmark = [pytest.mark.alone, pytest.mark.exhaustive]  # CI kills the embedded system, in test_killed.py
 
 KILL_COUNT = 12
 OPERATIONS: tuple[Operation, ...] = (

@@ -26,7 +26,7 @@ from tests.support.stores import ROOT, FixedClock, get_dsn, open_empty_store, op
 from tests.support.waiting import eventually, run_in_background
 from tests.support.webhooks import build_response, run_receiver
 
-pytestmark = [pytest.mark.alone, pytest.mark.exhaustive]  # `make test` ends the lock's session, in test_webhooks.py
+pytestmark = [pytest.mark.alone, pytest.mark.exhaustive]  # CI ends the lock's session, in test_webhooks.py
 
 KILLS_PER_WORKER = 5
 MAX_CASES = 400

@@ -98,7 +98,7 @@ def brokers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TlsBroker]:
 async def admin(brokers: BrokerCluster, exhaustive: bool) -> AsyncIterator[KafkaCluster]:
     """Create the installation's topics and ACLs, and yield the administrator's connection settings.
 
-    In `make test`, only `tests/stack` has a secured broker with all topics.
+    In `make test-system`, only `tests/stack` has a secured broker with all topics.
     """
     cluster = KafkaCluster(brokers.bootstrap_servers, "admin", "admin-password")
     with pytest.MonkeyPatch.context() as patch:

@@ -17,7 +17,7 @@ from deploy.kafka.broker import prepare_broker_files
 from tests.architecture.sources import ROOT
 from tests.support.namespaces import IN_EMPTY_NETWORK
 
-# `make test` cuts single connections, in test_silent_database.py and test_silent_broker.py.
+# `make test-system` cuts single connections, in test_silent_database.py and test_silent_broker.py.
 pytestmark = [pytest.mark.server, pytest.mark.alone, pytest.mark.exhaustive]
 
 PATH = f"{os.environ['PATH']}:/usr/sbin"

@@ -18,7 +18,7 @@ from pathlib import Path
 from tempfile import TemporaryFile
 from typing import IO, NamedTuple
 
-from tests.markers import fail_on_unmarked_server_start
+from tests.markers import fail_on_forbidden_start
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 REGLAMENT_EXECUTABLE = Path(sys.executable).with_name("reglament")
@@ -42,7 +42,7 @@ class CliProcess:
     ) -> None:
         self.args = ["reglament", *map(str, arguments)]
         self.returncode: int | None = None
-        fail_on_unmarked_server_start(self.args)
+        fail_on_forbidden_start(self.args)
         request = json.dumps([main, self.args[1:], dict(variables), str(Path.cwd())]).encode()
         self._replies, far_end = socket.socketpair(type=socket.SOCK_SEQPACKET)
         with far_end:

@@ -1,4 +1,4 @@
-"""Splits the parameters of a test between `make test` and `make test-all`."""
+"""Splits the parameters of a test between CI and `make test-all`."""
 
 from collections.abc import Collection, Iterable
 from typing import Any

@@ -1,4 +1,4 @@
-"""Shortens the demo's stories for `make test`. `make test-all` fills them whole."""
+"""Shortens the demo's stories for `make test-system`. `make test-all` fills them whole."""
 
 from typing import NamedTuple
 

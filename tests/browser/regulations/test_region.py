@@ -36,7 +36,7 @@ LOW_INCOME = "[id='hardship/gives/low-income']"
 async def test_district_introduces_its_own_amount_and_its_staff(
     installation: Installation, visitors: Visitors, layout: LayoutChecker, exhaustive: bool
 ) -> None:
-    """`make test` imports only the last settlement's staff and the department's."""
+    """`make test-system` imports only the last settlement's staff and the department's."""
     await installation.set_clock("2026-03-02 10:00")
     released = await list_editions(installation)
     page = await visitors.open_plain("operator", "/acts/sozak-2015", "ru")

@@ -1,4 +1,4 @@
-"""Every operation serves only its stated callers. `make test` tries a few callers for each, and `make test-all` all."""
+"""Every operation serves only its stated callers. CI tries a few callers for each, and `make test-all` all."""
 
 from collections.abc import AsyncIterator
 

@@ -97,7 +97,7 @@ TABLE_DOCUMENTS = {"pay-list"}
 
 
 def list_runs() -> Iterator[Any]:
-    """Yield each case once per transport. `make test` plays one case over Kafka in tests/stack."""
+    """Yield each case once per transport. `make test-system` plays one case over Kafka in tests/stack."""
     embedded = [("embedded", *case) for case in BUNDLED_CASES if case not in PORTAL_CASES]
     yield from variations(embedded, always=[("embedded", *case) for case in (*PAPERS_SAMPLE, *ENDINGS_SAMPLE)])
     yield from (exhaustive_case("kafka", *case) for case in BUNDLED_CASES)

@@ -1,0 +1,131 @@
+"""Pytest plugin that orders the tests, and sends those that share something costly to one worker."""
+
+import json
+import os
+from collections import defaultdict
+from collections.abc import Generator, Sequence
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import pytest
+from xdist.remote import Producer
+from xdist.scheduler import LoadScopeScheduling
+from xdist.workermanage import WorkerController
+
+MAX_WORKERS = 8
+"""Each worker imports all tests and runs its own PostgreSQL."""
+FOLDERS_OF_AREAS = ("tests/browser/", "tests/journeys/", "tests/simulation/")
+"""The tests of each folder and subfolder share one installation per mode."""
+PATHS_BY_SHARED_PROGRAM = {
+    "Chromium": ("tests/browser/",),
+    "Kafka": (
+        "tests/kafka/",
+        "tests/telemetry/",
+        "tests/faults/test_crash_points.py",
+        "tests/faults/test_poison.py",
+        "tests/faults/test_transport_switch.py",
+        "tests/intake/agencies/test_kafka_delivery.py",
+    ),
+    "fork server": (
+        "tests/reglament/",
+        "tests/documents/test_seal.py",
+        "tests/eds/test_eds_check_cli.py",
+        "tests/faults/test_disk_full.py",
+        "tests/faults/test_killed.py",
+        "tests/faults/test_restored.py",
+        "tests/faults/test_starting_and_stopping.py",
+        "tests/released/test_backup.py",
+        "tests/stack/test_spawning.py",
+        "tests/stack/test_stack.py",
+    ),
+}
+"""The tests that need one of these programs go to one worker, so that it starts once. A missing path only costs time."""
+
+
+@pytest.hookimpl(optionalhook=True, tryfirst=True)
+def pytest_xdist_auto_num_workers() -> int:
+    """One worker more than cores uses the time in which the others wait for servers."""
+    return min(len(os.sched_getaffinity(0)) + 1, MAX_WORKERS)
+
+
+@pytest.hookimpl(wrapper=True, tryfirst=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Generator[None, None, None]:
+    """Order the tests that all other plugins have left."""
+    yield
+    worker = getattr(config, "workerinput", {})
+    items[:] = order_by_group(items)
+    if groups_file := worker.get("groups_file"):
+        groups = {item.nodeid: name_worker_group(item, worker["workercount"]) for item in items}
+        Path(groups_file).write_text(json.dumps(groups))
+
+
+def order_by_group(items: list[pytest.Item]) -> list[pytest.Item]:
+    """Keep each group's tests together, so that its installation starts once.
+
+    Tests without a server come first, so that a plain mistake shows at once. The longest groups follow, so that the
+    workers finish together.
+    """
+    groups: dict[str, list[pytest.Item]] = defaultdict(list)
+    for item in items:
+        groups[_name_group(item)].append(item)
+
+    def rank(group: list[pytest.Item]) -> tuple[int, ...]:
+        if _find_shared_program(group[0]):
+            return (1,)
+        if not group[0].get_closest_marker("server"):
+            return (0,)
+        return (2 if group[0].nodeid.startswith(FOLDERS_OF_AREAS) else 3, -len(group))
+
+    return [item for group in sorted(groups.values(), key=rank) for item in group]
+
+
+def name_worker_group(item: pytest.Item, workers: int) -> str:
+    """With more workers than shared programs, one worker would still be busy with Chromium or forks when all others end."""
+    program = _find_shared_program(item)
+    is_shared = program == "Kafka" or workers <= len(PATHS_BY_SHARED_PROGRAM)
+    return program if program and is_shared else _name_group(item)
+
+
+def _find_shared_program(item: pytest.Item) -> str | None:
+    return next((name for name, paths in PATHS_BY_SHARED_PROGRAM.items() if item.nodeid.startswith(paths)), None)
+
+
+def _name_group(item: pytest.Item) -> str:
+    """Name the group of tests that share a running installation or a file's fixtures."""
+    file = item.nodeid.partition("::")[0]
+    mode = item.callspec.params.get("mode", "embedded") if hasattr(item, "callspec") else "embedded"
+    if not item.get_closest_marker("server"):
+        return f"{file} without a server"
+    if item.get_closest_marker("own_installation"):
+        return f"{file} {mode}"
+    if file.startswith(FOLDERS_OF_AREAS):
+        return f"{Path(file).parent} {mode}"
+    return file
+
+
+class GroupScheduling(LoadScopeScheduling):  # type: ignore[misc]
+    """Sends each group of tests to one worker.
+
+    The scheduler sees only test ids, so each worker writes the groups to a file when it has collected the tests.
+    xdist's own `loadgroup` mode has no effect with this version of pytest.
+    """
+
+    def add_node_collection(self, node: WorkerController, collection: Sequence[str]) -> None:
+        file = Path(node.workerinput["groups_file"])
+        self._groups: dict[str, str] = json.loads(file.read_text()) if file.exists() else {}
+        super().add_node_collection(node, collection)
+
+    def _split_scope(self, nodeid: str) -> str:
+        return self._groups.get(nodeid, nodeid)
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_configure_node(node: WorkerController) -> None:
+    folder = TemporaryDirectory(prefix="reglament-test-groups-")
+    node.config.add_cleanup(folder.cleanup)
+    node.workerinput["groups_file"] = str(Path(folder.name) / "groups.json")
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> GroupScheduling:
+    return GroupScheduling(config, log)
