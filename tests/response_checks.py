@@ -14,6 +14,7 @@ from websockets.asyncio.client import ClientConnection
 
 from shared.web.problem import PROBLEM_MEDIA_TYPE
 from tests.support.api_description import ReceivedResponse, find_api, get_description
+from tests.support.direct_transport import SERVED_EXTENSION
 
 MAX_REPORTED_VIOLATIONS = 20
 
@@ -27,10 +28,11 @@ class ResponseLog:
     def add_http_response(self, response: httpx.Response, *, is_streamed: bool) -> None:
         """Add a response unless it comes from a test's stand-in for a service, which sends no correlation id.
 
-        The problems of the gateway and of an overloaded service have no such id either. They come over the network.
+        The problems of the gateway and of an overloaded service have no such id either.
         """
         request, media_type = response.request, response.headers.get("Content-Type", "").partition(";")[0]
-        is_served_problem = media_type == PROBLEM_MEDIA_TYPE and "network_stream" in response.extensions
+        is_served = "network_stream" in response.extensions or SERVED_EXTENSION in response.extensions
+        is_served_problem = media_type == PROBLEM_MEDIA_TYPE and is_served
         if ("X-Correlation-Id" in response.headers or is_served_problem) and request.method != "OPTIONS":
             body = None if is_streamed or request.method == "HEAD" else response.content
             self._add(ReceivedResponse(request.method, request.url.path, response.status_code, media_type, body))

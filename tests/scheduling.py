@@ -16,6 +16,16 @@ MAX_WORKERS = 8
 """Each worker imports all tests and runs its own PostgreSQL."""
 FOLDERS_OF_AREAS = ("tests/browser/", "tests/journeys/", "tests/simulation/")
 """The tests of each folder and subfolder share one installation per mode."""
+FOLDERS_THAT_SHARE = {
+    "tests/browser/disputes",
+    "tests/browser/identity",
+    "tests/browser/offices",
+    "tests/browser/sittings",
+    "tests/journeys/generated",
+    "tests/journeys/offices",
+    "tests/journeys/sittings",
+}
+"""These small folders use their parent's installation, because starting one takes as long as several tests."""
 PATHS_BY_SHARED_PROGRAM = {
     "Chromium": ("tests/browser/",),
     "Kafka": (
@@ -70,11 +80,14 @@ def order_by_group(items: list[pytest.Item]) -> list[pytest.Item]:
         groups[_name_group(item)].append(item)
 
     def rank(group: list[pytest.Item]) -> tuple[int, ...]:
-        if _find_shared_program(group[0]):
-            return (1,)
-        if not group[0].get_closest_marker("server"):
+        first = group[0]
+        # A parent's installation runs until the worker leaves that folder, so its tests are the folder's last.
+        is_last = _uses_parents_installation(first)
+        if _find_shared_program(first):
+            return (1, is_last)
+        if not first.get_closest_marker("server"):
             return (0,)
-        return (2 if group[0].nodeid.startswith(FOLDERS_OF_AREAS) else 3, -len(group))
+        return (2 if first.nodeid.startswith(FOLDERS_OF_AREAS) else 3, is_last, -len(group))
 
     return [item for group in sorted(groups.values(), key=rank) for item in group]
 
@@ -99,8 +112,13 @@ def _name_group(item: pytest.Item) -> str:
     if item.get_closest_marker("own_installation"):
         return f"{file} {mode}"
     if file.startswith(FOLDERS_OF_AREAS):
-        return f"{Path(file).parent} {mode}"
+        folder = Path(file).parent
+        return f"{folder.parent if _uses_parents_installation(item) else folder} {mode}"
     return file
+
+
+def _uses_parents_installation(item: pytest.Item) -> bool:
+    return item.getparent(pytest.Dir).nodeid in FOLDERS_THAT_SHARE and not item.get_closest_marker("own_installation")
 
 
 class GroupScheduling(LoadScopeScheduling):  # type: ignore[misc]

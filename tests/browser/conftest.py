@@ -48,14 +48,14 @@ async def installation(
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
 async def session_visitors(browser: Browser) -> AsyncIterator[Visitors]:
-    async with aclosing(Visitors(browser, "")) as visitors:
+    async with aclosing(Visitors(browser)) as visitors:
         yield visitors
 
 
 @pytest.fixture(scope="module")
 async def module_visitors(installation: Installation, session_visitors: Visitors) -> Visitors:
     """The files that share an installation also share its open tabs."""
-    await session_visitors.switch_site(installation.url)
+    await session_visitors.switch_site(installation.url, installation.transport)
     return session_visitors
 
 

@@ -15,7 +15,8 @@ from tests.support.whole_system import run_installation
 
 async def take_screenshots(folder: Path, languages: list[Language], name_filter: str, home: Path) -> None:
     async with run_installation("embedded", None, home) as installation, launch_chromium() as browser:
-        visitors = Visitors(browser, installation.url)
+        visitors = Visitors(browser)
+        await visitors.switch_site(installation.url, installation.transport)
         for sample_page in (await prepare_sample_pages(installation, visitors.numbers)).values():
             for language in languages if name_filter in sample_page.name else ():
                 for width in VIEWPORT_HEIGHT_BY_WIDTH:

@@ -36,10 +36,10 @@ class Visitors:
     A new tab costs as much as two page loads, so the users take turns at the same tabs and bring their own cookies.
     """
 
-    def __init__(self, browser: Browser, url: str) -> None:
-        self.browser, self.url = browser, url
+    def __init__(self, browser: Browser) -> None:
+        self.browser = browser
+        self.url = ""
         self._idle_tabs: dict[bool, list[Page]] = defaultdict(list)
-        self._transport = httpx.AsyncHTTPTransport(limits=httpx.Limits(max_keepalive_connections=0))
         self.forget_users()
 
     def forget_users(self) -> None:
@@ -48,11 +48,12 @@ class Visitors:
         self._cookies: dict[str, list[Any]] = {}
         self._clients: dict[str, httpx.AsyncClient] = {}
 
-    async def switch_site(self, url: str) -> None:
+    async def switch_site(self, url: str, transport: httpx.AsyncBaseTransport) -> None:
         """Start afresh at this URL. The tabs stay open if it is the same, because each is bound to its base URL."""
         if url != self.url:
-            await self._close_tabs()
+            await self.aclose()
         self.url = url
+        self._transport = transport
         self.forget_users()
 
     async def open_plain(self, handle: str, address: str, language: Language = "en", status: int = 200) -> PlainPage:
@@ -115,10 +116,6 @@ class Visitors:
         return {"number": self.numbers[handle], "password": DEMO_PASSWORD}
 
     async def aclose(self) -> None:
-        await self._transport.aclose()
-        await self._close_tabs()
-
-    async def _close_tabs(self) -> None:
         for tabs in self._idle_tabs.values():
             while tabs:
                 await tabs.pop().context.close()

@@ -31,7 +31,6 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 RETRYABLE_ERROR_CODES = {"unknown-application", "step-not-open-yet", "not-open-yet", "not-told-yet", "not-found"}
 """The error codes that a service returns while the events it needs have not arrived yet."""
-"""The services that work on cases."""
 SUBJECT_EVENTS_SQL = """select e.id, not exists(
     select from cursors c where c.name = any($2::text[]) and (c.tx, c.position) < (e.tx, e.position)
   ) as seen from events e where e.subject = $1 order by e.id"""
@@ -66,6 +65,11 @@ class Installation:
         number = make_valid_iin_or_bin(str(self._next_iin_base))
         self._next_iin_base = int(number[:11]) + 1
         return number
+
+    @property
+    def transport(self) -> httpx.AsyncBaseTransport:
+        """For a client with its own cookies, which must not close it."""
+        return self.http._transport
 
     @property
     def operator(self) -> Client:

@@ -9,9 +9,8 @@ from tests.journeys.installation import Installation
 
 async def open_page(installation: Installation, reader: Client, path: str) -> PlainPage:
     cookies = {"session": reader.token, "lang": "en"}
-    transport = httpx.AsyncHTTPTransport(limits=httpx.Limits(max_keepalive_connections=0))
     http = httpx.AsyncClient(
-        base_url=installation.url, transport=transport, cookies=cookies, follow_redirects=True, timeout=60
+        base_url=installation.url, transport=installation.transport, cookies=cookies, follow_redirects=True, timeout=60
     )
     page = PlainPage(http)
     await page.goto(path)

@@ -1,23 +1,28 @@
-"""Gives each area's folder of tests its own running installation, which stops when the folder's tests have ended."""
+"""Gives each area's folder of tests a running installation, which stops when the area's tests have ended."""
 
 import asyncio
 from collections.abc import Callable
 from contextlib import AbstractAsyncContextManager, AsyncExitStack
+from functools import partial
 from typing import Any, TypeVar
 
 import pytest
 
 from tests.journeys.installation import Installation
+from tests.scheduling import FOLDERS_THAT_SHARE
 from tests.support.whole_system import run_installation
 
 T = TypeVar("T")
 RUNNING_BY_NAME = pytest.StashKey[dict[str, Any]]()
+HTTP_CONVENTIONS_FOLDER = "tests/journeys/api"
 
 
 async def get_area_installation(
-    area: pytest.Dir, mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
+    folder: pytest.Dir, mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
 ) -> Installation:
-    return await keep_running(area, mode, lambda: run_installation(mode, bootstrap, tmp_path_factory.mktemp(area.name)))
+    area = folder.parent if folder.nodeid in FOLDERS_THAT_SHARE else folder
+    run = partial(run_installation, mode, bootstrap, uses_socket=folder.nodeid == HTTP_CONVENTIONS_FOLDER)
+    return await keep_running(area, mode, lambda: run(tmp_path_factory.mktemp(area.name)))
 
 
 async def keep_running(area: pytest.Dir, name: str, run: Callable[[], AbstractAsyncContextManager[T]]) -> T:

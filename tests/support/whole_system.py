@@ -1,4 +1,4 @@
-"""Runs the whole system in the test's process, with real PostgreSQL, HTTP and WebSocket."""
+"""Runs the whole system in the test's process, with real PostgreSQL, and a port for HTTP and WebSocket."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -19,6 +19,7 @@ from shared.transport.cluster import KafkaCluster
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.links import PartitionableSystem
 from tests.journeys.published_events import assert_events_fit_their_schemas
+from tests.support.direct_transport import DirectTransport
 from tests.support.ordered_clock import OrderedClock
 from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.stores import run_postgres_without_fsync
@@ -39,10 +40,12 @@ class PreparedSystem(PartitionableSystem):
 
 
 @asynccontextmanager
-async def run_installation(mode: str, bootstrap: str | None, folder: Path) -> AsyncIterator[Installation]:
+async def run_installation(
+    mode: str, bootstrap: str | None, folder: Path, *, uses_socket: bool = False
+) -> AsyncIterator[Installation]:
     """Run the whole system with the officials of `PROCEDURE`.
 
-    Its databases have fixed names, so it gets its own server.
+    Its databases have fixed names, so it gets its own server. Its clients call the app directly, unless `uses_socket`.
     """
     await copy_prepared_databases(folder)
     with run_postgres_without_fsync(folder) as postgres:
@@ -50,9 +53,11 @@ async def run_installation(mode: str, bootstrap: str | None, folder: Path) -> As
         cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
         system = PreparedSystem(home, postgres, cluster)
         try:
+            app = await system.start()
+            transport = None if uses_socket else DirectTransport(app)
             async with (
-                serve_on_free_port(await system.start()) as url,
-                httpx.AsyncClient(base_url=url, timeout=60) as http,
+                serve_on_free_port(app) as url,
+                httpx.AsyncClient(base_url=url, timeout=60, transport=transport) as http,
             ):
                 published, _ = load_example_case(PROCEDURE, "granted")
                 stage = DemoEnvironment(http, Client(http, home.issue_operator_token()), published)
