@@ -2,45 +2,30 @@
 store.
 """
 
-import json
-from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from functools import cache
-from typing import Any, cast
+from typing import Any
 from uuid import UUID, uuid4
 
 import httpx
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from shared.case.case import Case
-from shared.case.loading import build_case, load_regulation_editions_for_events
 from shared.contracts import intake
-from shared.contracts.common import CaseFact, PublicFact, StepDone
+from shared.contracts.common import StepDone
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.sample_scan import make_sample_scan_pdf
-from shared.identity.roles import AccountRoleGrant, Role
-from shared.identity.tokens import issue_token
-from shared.kernel.node import ServiceNode
-from shared.kernel.store.event_store import EventStore, NewEventRow
-from shared.kernel.store.vault import KeyVault
-from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
-from shared.procedure.editions import PublishedEdition, load_all_editions, parse_edition
-from shared.transport.inbox_insert import insert_events_from_other_services
-from tests.support.aggregate_read_models import (
-    are_read_models_of_aggregates_current,
-    list_read_models_of_integration_events,
-)
-from tests.support.stores import FixedClock
-from tests.support.waiting import eventually
+from shared.identity.roles import Role
+from shared.procedure.editions import PublishedEdition, load_all_editions
+from tests.support.service_driver import ServiceDriver
 
 TOKEN_SIGNING_KEY = Ed25519PrivateKey.generate()
 SECRET = b"secret of the tests"
 PROCEDURE = "karaganda-2019/new-business-ideas"
 PROVIDER = "karaganda-region"
 PREFIX = "/api/commission/v1"
-LAST_POSITION_SQL = "select tx, position from events where subject is not null order by tx desc, position desc limit 1"
 
 RECEIVED_AT = datetime(2019, 11, 25, 4, tzinfo=UTC)
 STARTS_AT = datetime(2019, 12, 4, 4, tzinfo=UTC)
@@ -60,73 +45,25 @@ ROLES = {
 
 
 @dataclass
-class CommissionDriver:
-    """Drives the running commission service as its users. An applicant's account id equals the application id."""
+class CommissionDriver(ServiceDriver):
+    """Drives the running commission service as its users."""
 
-    store: EventStore
-    vault: KeyVault
-    node: ServiceNode
-    client: httpx.AsyncClient
-    versions: dict[tuple[str, str], int] = field(default_factory=dict)
+    prefix = PREFIX
+    provider = PROVIDER
+    roles = ROLES
+    signing_key = TOKEN_SIGNING_KEY
+
     body: str = ""
-    grants: dict[UUID, tuple[AccountRoleGrant, ...]] = field(default_factory=dict)
-
-    @property
-    def clock(self) -> FixedClock:
-        return cast("FixedClock", self.node.clock)
 
     def reset(self) -> None:
         """Give everybody their usual role, and set the clock to a day after an application's receipt."""
         self.clock.at = RECEIVED_AT + timedelta(days=1, hours=1)
         self.grants.clear()
 
-    # -- HTTP
-
-    async def post(self, sender: UUID, path: str, *, key: str = "", **body: Any) -> httpx.Response:
-        headers = self._headers(sender) | {"Idempotency-Key": key or str(uuid4())}
-        return await self.client.post(PREFIX + path, json=_to_json_value(body), headers=headers)
-
-    async def put(self, sender: UUID, path: str, **body: Any) -> httpx.Response:
-        headers = self._headers(sender) | {"Idempotency-Key": str(uuid4())}
-        return await self.client.put(PREFIX + path, json=_to_json_value(body), headers=headers)
-
-    async def post_ok(self, sender: UUID, path: str, **body: Any) -> str:
-        """Send a command that must be accepted, and return the id of its result."""
-        response = await self.post(sender, path, **body)
-        assert response.is_success, response.text
-        return str(response.json()["id"])
-
-    async def post_refused(self, sender: UUID, path: str, **body: Any) -> str:
-        """Send a command that must be refused, and return the error code."""
-        response = await self.post(sender, path, **body)
-        assert response.is_client_error, response.text
-        return str(response.json()["code"])
-
-    async def get_json(self, account: UUID, path: str) -> Any:
-        return (await self.get_ok(account, path)).json()
-
-    async def get_ok(self, account: UUID, path: str) -> httpx.Response:
-        response = await self.client.get(PREFIX + path, headers=self._headers(account))
-        assert response.is_success, response.text
-        return response
-
-    async def get_refused(self, account: UUID, path: str) -> str:
-        """Send a GET request that must be refused, and return the error code."""
-        response = await self.client.get(PREFIX + path, headers=self._headers(account))
-        assert response.is_client_error, response.text
-        return str(response.json()["code"])
-
     async def upload(self, account: UUID, path: str, content: bytes, *more: bytes, **form: str) -> httpx.Response:
         headers = self._headers(account) | {"Idempotency-Key": str(uuid4())}
         files = [("scan", ("scan", content)), *(("more_scans", ("scan", file)) for file in more)]
         return await self.client.post(PREFIX + path, data=form, files=files, headers=headers)
-
-    def _headers(self, account: UUID) -> dict[str, str]:
-        role = ROLES.get(account, Role.APPLICANT)
-        grant = AccountRoleGrant(role=role, provider=None if role in (Role.APPLICANT, Role.OPERATOR) else PROVIDER)
-        grants, lifetime = self.grants.get(account, (grant,)), timedelta(minutes=10)
-        token = issue_token(TOKEN_SIGNING_KEY, account=account, grants=grants, language="en", lifetime=lifetime)
-        return {"Authorization": f"Bearer {token}"}
 
     # -- events from other services
 
@@ -140,9 +77,12 @@ class CommissionDriver:
 
     async def form_body(self) -> None:
         """Form a body with Asel as chair, Bolat as deputy and Farida as secretary."""
-        self.body = await self.post_ok(OPERATOR, "/bodies", kind="competition-commission", provider=PROVIDER)
+        await self.form_body_of(PROVIDER, "competition-commission", "2019-11-01")
+
+    async def form_body_of(self, provider: str, kind: str, since: str) -> None:
+        self.body = await self.post_ok(OPERATOR, "/bodies", kind=kind, provider=provider)
         for account, seat in zip((*MEMBERS, FARIDA), ("chair", "deputy", *["member"] * 3, "secretary"), strict=True):
-            await self.appoint(account, seat)
+            await self.appoint(account, seat, since)
 
     async def appoint(self, account: UUID, seat: str, since: str = "2019-11-01") -> None:
         await self.post_ok(
@@ -166,9 +106,6 @@ class CommissionDriver:
     async def admit(self, application: UUID) -> None:
         await self.deliver_case_event("intake", application, _build_admission)
 
-    async def deliver_case_event(self, source: str, application: UUID, build_event: Callable[[Case], CaseFact]) -> None:
-        await self.deliver_event(source, str(application), build_event(await self.load_case(application, source)))
-
     async def notify_applicant(self, application: UUID, outcome: str) -> None:
         """Deliver the event that says the applicant was notified of the decision."""
 
@@ -178,73 +115,6 @@ class CommissionDriver:
             return ApplicantNotified(happened_at=at, step=step, notice=uuid4(), template=outcome, channel="cabinet")
 
         await self.deliver_case_event("notification", application, build_notified_event)
-
-    async def ask_to_withdraw(self, application: UUID) -> None:
-        asked = intake.WithdrawalRequested(happened_at=self.clock.at, asked_through="cabinet")
-        await self.deliver_case_event("intake", application, lambda _: asked)
-
-    async def load_case(self, application: UUID, service: str = "commission") -> Case:
-        rows = await self.store.read_integration_events_for_subjects([str(application)])
-        keys = await self.vault.load_keys([application])
-        return build_case(
-            service, str(application), rows, keys, await load_regulation_editions_for_events(self.store, rows)
-        )
-
-    async def get_event_names(self, application: UUID) -> list[str]:
-        """Return the names of the commission's integration events about the application, in order."""
-        return [row.type for row in await self.store.read_stream(f"commission:{application}")]
-
-    async def get_last_event_metadata(self, application: UUID) -> dict[str, Any]:
-        """Return the metadata of the commission's latest event about the application."""
-        metadata: dict[str, Any] = json.loads((await self.store.read_stream(f"commission:{application}"))[-1].meta)
-        return metadata
-
-    async def wait_until_processed(self) -> None:
-        """Wait until every subscription has reached the end of the event store, including rows that an older
-        transaction hides.
-        """
-        readers = [*list_read_models_of_integration_events(self.node), self.node.event_handler_runner.name]
-
-        async def is_caught_up() -> bool:
-            end = await self.store.pool.fetchrow(LAST_POSITION_SQL)
-            return end is None or all(
-                [await get_or_create_checkpoint(self.store, name) >= end.global_position for name in readers]
-            )
-
-        await eventually(is_caught_up)
-        await eventually(lambda: are_read_models_of_aggregates_current(self.node))
-
-    async def deliver_event(
-        self, source: str, subject: str, event: PublicFact, *persons: UUID, author: UUID | None = None
-    ) -> None:
-        """Write another service's event into the store.
-
-        `persons` are the people it is about, if they are not its subject.
-        """
-        if isinstance(event, intake.EditionPublished):  # intake creates the provider's key with its first edition
-            provider = parse_edition(event.edition).edition.procedure.provider.code
-            await self.vault.create_key(derive_provider_encryption_key_id(provider))
-        if isinstance(event, intake.AnyRegistered):  # some tests invent a provider without an edition of its own
-            await self.vault.create_key(derive_provider_encryption_key_id(event.provider))
-        keys = await self.vault.load_keys(
-            persons or [UUID(subject) if len(subject) == 36 else derive_provider_encryption_key_id(PROVIDER)]
-        )
-        version = self.versions[source, subject] = self.versions.get((source, subject), 0) + 1
-        data, stream = event.model_dump_json(context=keys), f"{source}:{subject}"
-        row = NewEventRow(
-            uuid4(),
-            stream,
-            version,
-            subject,
-            event.name(),
-            data,
-            json.dumps({"class_version": event.version} | ({"account": str(author)} if author else {})),
-            datetime.now(UTC),
-            source,
-        )
-        async with self.store.pool.acquire() as connection, connection.transaction():
-            await insert_events_from_other_services(connection, [row])
-        self.store.notify_commit()
 
     # -- the steps of a case
 
@@ -312,12 +182,6 @@ class CommissionDriver:
 @cache
 def load_test_edition() -> PublishedEdition:
     return load_all_editions()[PROCEDURE]
-
-
-def _to_json_value(body: dict[str, Any]) -> Any:
-    return json.loads(
-        json.dumps(body, default=lambda value: value.isoformat() if isinstance(value, datetime) else str(value))
-    )
 
 
 def build_registration(application: UUID, channel: str) -> intake.ApplicationRegistered:

@@ -14,7 +14,6 @@ from tests.commission.office import (
     FARIDA,
     HEAD,
     MEMBERS,
-    OPERATOR,
     PROCEDURE,
     RECEIVED_AT,
     ROLES,
@@ -84,7 +83,5 @@ async def open_region(office: CommissionDriver, edition: dict[str, Any]) -> Regi
     event = intake.EditionPublished(happened_at=RECEIVED_AT, procedure=PROCEDURE, edition=published.text)
     await office.deliver_event("intake", published.digest, event)
     office.grants |= {a: (AccountRoleGrant(role=r, provider=code),) for a, r in ROLES.items() if r != Role.OPERATOR}
-    office.body = await office.post_ok(OPERATOR, "/bodies", kind="competition-commission", provider=code)
-    for account, seat in zip((*MEMBERS, FARIDA), ("chair", "deputy", *["member"] * 3, "secretary"), strict=True):
-        await office.appoint(account, seat)
+    await office.form_body_of(code, "competition-commission", "2019-11-01")
     return Region(office, code, published.digest)
