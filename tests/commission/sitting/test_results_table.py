@@ -11,6 +11,7 @@ from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.commission.office import ASEL, BOLAT, CHINGIZ, EXECUTOR, FARIDA, HEAD, MEMBERS, STARTS_AT, CommissionDriver
 from tests.commission.regions import Region
+from tests.support.service_driver import get_refusal
 
 
 async def test_rows_share_the_budget_and_a_revote_frees_its_sum(region: Region) -> None:
@@ -29,6 +30,26 @@ async def test_rows_share_the_budget_and_a_revote_frees_its_sum(region: Region) 
     assert await region.get_budget() == ("3900000.00", "0.00", "4000000.00")
     await office.post_ok(FARIDA, f"{path}/items/{first}/revote", reason="The sum was misheard.")
     assert await region.get_budget() == ("900000.00", "0.00", "4000000.00")
+
+
+async def test_members_own_vote_is_never_overwritten(office: CommissionDriver) -> None:
+    application = await office.create_admitted_application()
+    sitting = await office.convene_sitting(application)
+    await office.begin_sitting(sitting)
+    await office.discuss_item(sitting, application)
+    await office.post_ok(BOLAT, f"/sittings/{sitting}/items/{application}/votes", choice="against")
+    results = f"/sittings/{sitting}/results"
+    row: dict[str, Any] = {"application": application, "reasons": "-"}
+    for change, code in (
+        ({"votes": {str(member): "for" for member in MEMBERS}}, "voted-already"),
+        ({"votes": {str(ASEL): "for"}}, "votes-missing"),
+        ({"votes": "for", "sum": "1000"}, "proposed-before"),
+    ):
+        assert get_refusal(await office.post(FARIDA, results, present=MEMBERS, items=[row | change])) == (409, code)
+    await office.post_ok(FARIDA, results, present=MEMBERS, items=[row | {"votes": "for"}])
+    [item] = (await office.get_json(FARIDA, f"/sittings/{sitting}"))["items"]
+    assert (item["count"]["in_favour"], item["count"]["against"]) == (4, 1)
+    assert item["note"] == "heard"
 
 
 async def test_signatures_on_paper_mix_with_a_dissent_and_an_approval_in_the_system(office: CommissionDriver) -> None:
