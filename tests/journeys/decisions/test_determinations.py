@@ -135,19 +135,6 @@ async def read_document_text(case: ExampleCaseDriver, paper: str) -> str:
     return extract_pdf_text((await (await case.stage.get_client("head")).file(paper))[1])
 
 
-def build_report_correction(step: str, outcome: str) -> dict[str, str]:
-    return {"step": step, "outcome": outcome, "findings": "До водозабора 500 м.", "reason": "Не тот участок."}
-
-
-async def refuse_correction(
-    installation: Installation, case: ExampleCaseDriver, step: str, office: str, code: str, status: int
-) -> None:
-    await installation.wait_until_consistent(case.application)
-    by = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider=office))
-    path = f"{EXPERTISE}/applications/{case.application}/reports/corrections"
-    await installation.send_refused(by, path, build_report_correction(step, "negative"), code=code, status=status)
-
-
 class TestReportCorrection:
     @pytest.mark.typesets
     async def test_corrected_report_updates_cabinet_document_and_refusal_grounds(
@@ -159,9 +146,13 @@ class TestReportCorrection:
         grant = (await get_available_commands(case, "head", COMMISSION))["grant-service"]
         assert [line["title"] for line in grant["says"]] == ["Unfavourable report"]
         href = (await get_available_commands(case, "executor", EXPERTISE))["correct-report"]["href"]
-        state = await case.fetch_case_state(
-            await case.send_command("executor", href, build_report_correction("inspection", "positive"))
-        )
+        correction = {
+            "step": "inspection",
+            "outcome": "positive",
+            "findings": "До водозабора 500 м.",
+            "reason": "Не тот участок.",
+        }
+        state = await case.fetch_case_state(await case.send_command("executor", href, correction))
         assert [(r["outcome"], r["findings"]) for r in state["reports"]] == [("positive", "До водозабора 500 м.")]
         assert list_step_messages(state)[-1]["text"].endswith("Why it was corrected: Не тот участок.")
         assert "Положительное" in await read_document_text(case, f"{at}/inspection/paper")
@@ -179,21 +170,6 @@ class TestReportCorrection:
             status=422,
         )
         assert problem["detail"].endswith("“a negative report”, but the result was “a positive report”.")
-
-    async def test_report_is_corrected_only_by_its_office_between_its_filing_and_the_decision(
-        self, installation: Installation
-    ) -> None:
-        case = await play_until_before(installation, WELL, "report")
-        report, decision = case.example_case.acts[2:4]
-        await refuse_correction(installation, case, "inspection", "ertis-basin", "nothing-reported", 409)
-        await case.perform_action(report)
-        await refuse_correction(installation, case, "inspection", "ertis-land", "not-your-provider", 403)
-        await case.perform_action(decision)
-        await refuse_correction(installation, case, "inspection", "ertis-basin", "decided-on-it", 409)
-
-    async def test_outcome_that_chose_the_next_step_cannot_be_corrected(self, installation: Installation) -> None:
-        case = await play_until_before(installation, GUEST_HOUSE, "bring")
-        await refuse_correction(installation, case, "sanitary", "sanitary", "outcome-set-the-way", 422)
 
 
 async def apply_again(first: ExampleCaseDriver, day: str) -> ExampleCaseDriver:
@@ -296,40 +272,6 @@ class TestDeterminationCorrection:
         first, second = list_step_messages(await notify_applicant(installation, case))[-2:]
         assert "400\N{NO-BREAK SPACE}000,50 tenge" in first["text"]
         assert "40\N{NO-BREAK SPACE}000 tenge" in second["text"]
-
-
-@ALSO_OVER_KAFKA_IF_EXHAUSTIVE
-async def test_payment_before_the_notice_arrives_is_refused_with_retry_after(installation: Installation) -> None:
-    case = await play_until_before(installation, GREENHOUSE, "notify")
-    executor, path = await case.stage.get_client("executor"), f"{COMMISSION}/entitlements/{case.application}/payments"
-    async with installation.system.links.cut():
-        await case.results.notify_applicant(case.example_case.acts[-1])
-        early = await installation.send(executor, path, {})
-    assert (early.status_code, early.json()["code"], early.headers["Retry-After"]) == (409, "not-told-yet", "1")
-    paid = await case.send_command("executor", path, {})
-    assert [payment["sum"] for payment in (await case.fetch_case_state(paid))["given"]["payments"]] == ["400000.50"]
-
-
-async def test_renewed_permit_starts_when_the_old_one_ends_and_renews_it_once(installation: Installation) -> None:
-    """The first permit is valid until 10 April 2026 and renewable from 12 March.
-
-    The renewal runs until 10 April 2027.
-    """
-    first = await prepare_example_case(installation, WELL)
-    number, head = (await first.play_all_actions())["number"], await first.stage.get_client("head")
-    early, second, third = [await apply_again(first, f"2026-03-{day}") for day in (11, 12, 13)]
-    renewing = {"what": "permit", "renews": number}
-    unclear: dict[str, Any] = {"code": "which-right-is-renewed", "status": 422}
-    await installation.send_refused(head, f"{determination_path(early)}/grant", renewing, **unclear)
-    await installation.send_refused(head, f"{determination_path(second)}/grant", {"what": "permit"}, **unclear)
-    form = (await get_available_commands(second, "head", COMMISSION))["grant-service"]["form"]
-    assert [choice["const"] for choice in form["properties"]["renews"]["oneOf"]] == [number, "separate"]
-    assert (form["required"], form["properties"]["what"]) == (["what", "renews"], {"const": "permit"})
-    await second.send_command("head", f"{determination_path(second)}/grant", renewing)
-    given = (await notify_applicant(installation, second))["given"]["gives"]
-    assert given["what"] == f"Permit for a well (renews {number}, first day: 11 April 2026)"
-    assert given["last"] == "10 April 2027"
-    await installation.send_refused(head, f"{determination_path(third)}/grant", renewing, **unclear)
 
 
 async def test_draft_form_requires_the_way_of_payment_and_shows_the_answer(

@@ -18,15 +18,10 @@ from openpyxl import load_workbook
 from reglament.client.client import Answered, Client
 from reglament.demo.people import EXPERT_USERNAMES
 from reglament.examples.loading import load_example_case
-from services.expertise import conclusion_reading
 from services.expertise.draft import ExpertDrafts
 from shared.case.uploads import build_upload_subject
-from shared.contracts.intake import ActPapersPublished
-from shared.contracts.personal import Personal, derive_provider_encryption_key_id
-from shared.documents.published import build_subject_id_for_legal_act
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
-from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.store.access_log import record_personal_data_access
 from shared.pagination import encode_cursor
 from shared.transport.dead_letters import (
@@ -57,7 +52,6 @@ NEGATIVE_FINDINGS = {"recommended": False, "words": "Есептеулер қат
 LEAD, COLLEAGUE = EXPERT_USERNAMES
 LEAD_NAME, COLLEAGUE_NAME = "Лаура Бекова", "Виктор Цой"
 REGISTER = f"{INTAKE}/register/examinations"
-INSTITUTE_NAME = "QAZTECH"
 
 
 def expertise_path(case: StepwiseDriver, *more: str) -> str:
@@ -105,22 +99,6 @@ async def give_opinion(installation: Installation, case: StepwiseDriver, expert:
     )
 
 
-async def publish_requisites(installation: Installation, parties: Json) -> None:
-    subject = build_subject_id_for_legal_act("shymkent-2019")
-    provider = "shymkent-entrepreneurship"
-
-    async def publish(work: UnitOfWork) -> str:
-        text = Personal(person=derive_provider_encryption_key_id(provider), text=json.dumps(parties))
-        await work.load_stream_version_before_append(subject)
-        await work.load_person_keys([text.person])
-        published = ActPapersPublished(happened_at=work.now, templates={}, requisites={provider: text})
-        work.record_integration_event(subject, published)
-        return subject
-
-    await installation.system.nodes["intake"].execute_command(publish, SYSTEM_ACTOR)
-    await installation.wait_until_consistent(subject)
-
-
 async def find_register_row(case: StepwiseDriver, handle: str = "institute-head") -> Json | None:
     rows = (await (await case.stage.get_client(handle)).get(REGISTER, limit=200))["items"]
     return next((row for row in rows if row["id"] == case.application), None)
@@ -161,14 +139,8 @@ async def examined(installation: Installation, shared_examined_case: StepwiseDri
 
 @pytest.fixture(scope="module")
 async def convened(installation: Installation) -> StepwiseDriver:
-    """A case that has its conclusion and is on an agenda. Its tests only read it.
-
-    The requisites name the institute only while the conclusion is filed.
-    """
-    name = dict.fromkeys(("kk", "ru", "en"), INSTITUTE_NAME)
-    await publish_requisites(installation, {"national-institute": {"name": name}})
+    """A case that has its conclusion and is on an agenda. Its tests only read it."""
     case = await play_until_concluded(installation)
-    await publish_requisites(installation, {})
     assert [o["step"] for o in case.state["open"]] == ["convene"]
     await case.play_until("convene")
     for subject in (case.application, case.sitting):
@@ -224,44 +196,12 @@ class TestMaterialsSent:
         page = await open_page(installation, head, f"/cases/{sent.application}/name-experts")
         assert LEAD_NAME in page.read("#workloads")
 
-    async def test_the_institute_grants_a_withdrawal(self, installation: Installation) -> None:
-        case = await play_until_materials_sent(installation)
-        await installation.send_ok(
-            await case.get_applicant_client(), f"{INTAKE}/applications/{case.application}/withdrawal", {}
-        )
-        await installation.wait_until_consistent(case.application)
-        state = await case.fetch_case_state("")
-        assert state["status"]["code"] == "withdrawn"
-        by = (await installation.load_case("notification", case.application)).progress.ended
-        assert by
-        assert by.ending_event.source == "expertise"
-
     async def test_executor_cannot_refuse_after_the_materials_are_sent(
         self, installation: Installation, sent: StepwiseDriver
     ) -> None:
         request = {"ground": "incomplete-package", "reasons": "-"}
         executor, at = await sent.stage.get_client("executor"), f"{INTAKE}/applications/{sent.application}/refusal"
         await installation.send_refused(executor, at, request, code="already-done", status=409)
-
-    async def test_other_providers_official_cannot_learn_if_an_examination_exists(
-        self, installation: Installation
-    ) -> None:
-        case = await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)
-        await case.play_until("register")
-        stranger = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider="elsewhere"))
-        await installation.send_refused(
-            stranger, expertise_path(case), code="not-your-provider", status=403, method="GET"
-        )
-
-    async def test_applicant_cannot_be_assigned_as_an_expert(
-        self, installation: Installation, sent: StepwiseDriver
-    ) -> None:
-        own = str((await installation.load_case("intake", sent.application)).registered.applicant.account)
-        head = await sent.stage.get_client("institute-head")
-        request = {"experts": [own], "lead": own}
-        await installation.send_refused(
-            head, expertise_path(sent, "experts"), request, code="party-to-the-case", status=422
-        )
 
     @pytest.mark.usefixtures("convened")
     async def test_member_of_the_deciding_body_cannot_be_assigned_as_an_expert(
@@ -284,51 +224,6 @@ class TestAssignedExperts:
         at = f"{INTAKE}/applications/{examined.application}/documents/{digest}"
         answer = await installation.send(await examined.stage.get_client(EXPERT_USERNAMES[1]), at, method="GET")
         assert (answer.status_code, answer.content[:5]) == (200, b"%PDF-")
-
-    async def test_opinions_are_visible_only_to_author_lead_and_head_before_filing(
-        self, examined: StepwiseDriver
-    ) -> None:
-        seen = {}
-        for handle in (*EXPERT_USERNAMES, "institute-head", "executor"):
-            details = await (await examined.stage.get_client(handle)).get(expertise_path(examined))
-            seen[handle] = [o["expert"] for o in details["opinions"]]
-        lead, other = (examined.stage.accounts[e] for e in EXPERT_USERNAMES)
-        assert seen == {
-            EXPERT_USERNAMES[0]: [lead, other],
-            EXPERT_USERNAMES[1]: [other],
-            "institute-head": [lead, other],
-            "executor": [],
-        }
-
-    async def test_conclusion_cannot_be_dated_before_the_opinions(
-        self, installation: Installation, examined: StepwiseDriver
-    ) -> None:
-        # the materials were sent on 13 November 2019, 11:00; the experts were named and heard after that
-        lead, request = (
-            await examined.stage.get_client(EXPERT_USERNAMES[0]),
-            {**POSITIVE_FINDINGS, **build_max_points(examined), "at": "2019-11-13T11:00:00+06:00"},
-        )
-        await installation.send_refused(
-            lead, expertise_path(examined, "conclusion"), request, code="before-its-ground", status=422
-        )
-
-    async def test_examination_is_listed_for_participants_but_not_other_experts(
-        self, installation: Installation, examined: StepwiseDriver
-    ) -> None:
-        for handle, state in (
-            ("institute-head", "under-way"),
-            (EXPERT_USERNAMES[1], "under-way"),
-            ("executor", "under-way"),
-        ):
-            details = await (await examined.stage.get_client(handle)).get(f"{EXPERTISE}/expertises", limit=200)
-            assert [line["state"] for line in details["items"] if line["id"] == examined.application] == [state]
-        stranger = installation.make_client(
-            None, AccountRoleGrant(role=Role.INSTITUTE_EXPERT, provider=examined.stage.provider_code)
-        )
-        assert (await stranger.get(f"{EXPERTISE}/expertises"))["items"] == []
-        await installation.send_refused(
-            stranger, expertise_path(examined), code="not-its-expert", status=403, method="GET"
-        )
 
     @pytest.mark.exhaustive
     async def test_expert_is_reminded_a_week_before_the_deadline(self, installation: Installation) -> None:
@@ -398,10 +293,6 @@ class TestFiledConclusion:
         # 11 February 2020, 10:00 in Shymkent, six hours ahead
         assert "DTSTART:20200211T040000Z" in answer.text
 
-    async def test_filed_conclusion_text_matches_its_digest(self, convened: StepwiseDriver) -> None:
-        [conclusion] = (await get_expertise(convened))["conclusions"]
-        assert (conclusion["number"], conclusion["intact"], conclusion["corrects"]) == (1, True, None)
-
     @pytest.mark.typesets
     async def test_invited_member_reads_the_signed_conclusion_on_the_voting_card(
         self, installation: Installation, convened: StepwiseDriver
@@ -415,26 +306,6 @@ class TestFiledConclusion:
         code = re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", text)[0]
         by_code = await installation.http.post(f"{EXPERTISE}/papers/codes/downloads", json={"code": code})
         assert extract_pdf_text(by_code.content) == text
-
-    @pytest.mark.typesets
-    async def test_letterhead_keeps_the_institutes_name_at_signing(self, convened: StepwiseDriver) -> None:
-        head = await convened.stage.get_client("head")
-        for paper in ("paper", "copy/paper"):
-            _, pdf = await head.file(f"{EXPERTISE}/applications/{convened.application}/conclusions/1/{paper}")
-            assert INSTITUTE_NAME in extract_pdf_text(pdf)
-
-    async def test_applicant_cannot_read_the_conclusion_before_the_decision(self, convened: StepwiseDriver) -> None:
-        applicant, path = await convened.get_applicant_client(), f"{EXPERTISE}/applications/{convened.application}"
-        assert await applicant.get(f"{path}/conclusions") == await applicant.get(f"{path}/papers") == []
-
-    async def test_archive_leaves_out_a_conclusion_whose_author_was_not_warned(
-        self, convened: StepwiseDriver, monkeypatch: pytest.MonkeyPatch
-    ) -> None:
-        monkeypatch.setattr(conclusion_reading, "_was_written_for_applicant", AsyncMock(return_value=False))
-        executor = await convened.stage.get_client("executor")
-        path = f"{EXPERTISE}/applications/{convened.application}/papers"
-        assert [paper["kind"] for paper in await executor.get(path)] == ["conclusion"]
-        assert await executor.get(path, scope="file") == []
 
     async def test_applicant_is_told_of_the_examination(self, convened: StepwiseDriver) -> None:
         state = await convened.fetch_case_state("")

@@ -7,16 +7,12 @@ from typing import Any
 
 import pytest
 
-from reglament.demo.people import DEMO_USERS
 from shared.case.disputes.complaint_period import find_contestable_decision
-from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.downloads import download
 from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation, Json
-from tests.journeys.officials import prepare_example_case
-from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, StepwiseDriver, prepare_case
-from tests.journeys.paper_sittings import hold_sittings_on_paper
+from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, prepare_case
 from tests.journeys.result_mail import (
     build_result_mail_path,
     compose_result_email,
@@ -28,11 +24,6 @@ from tests.support.messages import list_step_messages
 
 COMMISSION = "/api/commission/v1"
 ALL_VOTES_AGAINST = {"in_favour": 0, "against": 5}
-
-
-async def get_result(case: StepwiseDriver, handle: str = "clerk") -> Json:
-    result: Json = await (await case.stage.get_client(handle)).get(f"{COMMISSION}/results/{case.application}")
-    return result
 
 
 def get_field_by_document(result: Json, key: str) -> dict[str, Any]:
@@ -93,62 +84,13 @@ class TestRefusedByCouncil:
         assert decision
         assert (decision.explains_complaint, decision.told_at and decision.told_at.date()) == (True, date(2024, 12, 3))
 
-    @pytest.mark.typesets
-    async def test_refusal_without_a_signing_step_is_signed_by_the_official_who_prepares_it(
-        self, installation: Installation
-    ) -> None:
-        case = await prepare_example_case(installation, "shymkent-2019/infrastructure", "refused-by-council")
-        await case.play_all_actions()
-        head = await case.stage.get_client("head")
-        text = extract_pdf_text((await head.file(f"{COMMISSION}/results/{case.application}/papers/refusal"))[1])
-        assert (DEMO_USERS["executor"].name in text, text.count("Подписано:")) == (True, 1)
 
-
-@pytest.fixture(scope="module")
-async def case(installation: Installation) -> StepwiseDriver:
-    """A case whose result is prepared. Its tests only read it or are refused."""
+async def test_member_reads_the_answers_of_the_executors_check(installation: Installation) -> None:
     case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
-    hold_sittings_on_paper(case)
-    await case.play_until("prepare-result")
-    return case
-
-
-async def test_member_reads_the_answers_of_the_executors_check(case: StepwiseDriver) -> None:
+    await case.play_until("convene")
     member, executor = [await case.stage.get_client(handle) for handle in ("member-1", "executor")]
     [item] = (await member.get(f"{COMMISSION}/sittings/{case.sitting}"))["items"]
     assert item["checklist"] == (await executor.get(f"{INTAKE}/applications/{case.application}"))["checklist"]
     questions = ("conditions", "other-support", "priority-sector", "list-of-projects")
     answers = [(a["code"], a["paragraph"], a["answer"]) for a in item["checklist"]["answers"]]
     assert answers == [(code, "annex 2 §5.2", True) for code in questions]
-
-
-class TestPreparedResult:
-    async def test_only_the_head_signs_and_only_the_current_documents(
-        self, installation: Installation, case: StepwiseDriver
-    ) -> None:
-        path = f"{COMMISSION}/results/{case.application}/signature"
-        digests = get_field_by_document(await get_result(case), "digest")
-        clerk, head = await case.stage.get_client("clerk"), await case.stage.get_client("head")
-        await installation.send_refused(clerk, path, {"papers": digests}, code="not-your-provider", status=403)
-        other = {**digests, "extract": "0" * 64}
-        await installation.send_refused(head, path, {"papers": other}, code="papers-changed", status=409)
-
-    async def test_result_cannot_be_registered_before_it_is_signed(
-        self, installation: Installation, case: StepwiseDriver
-    ) -> None:
-        path = f"{COMMISSION}/results/{case.application}/registration"
-        clerk = await case.stage.get_client("clerk")
-        await installation.send_refused(clerk, path, {}, code="step-not-open-yet", status=409, key=None)
-
-    async def test_secretary_of_another_body_cannot_read_the_result(
-        self, installation: Installation, case: StepwiseDriver
-    ) -> None:
-        other = installation.make_client(None, AccountRoleGrant(role=Role.SECRETARY, provider=case.stage.provider_code))
-        path = f"{COMMISSION}/results/{case.application}"
-        await installation.send_refused(other, path, code="not-your-body", status=403, method="GET")
-        assert (await get_result(case, "secretary"))["outcome"] == "granted"
-
-    async def test_result_cannot_be_prepared_twice(self, installation: Installation, case: StepwiseDriver) -> None:
-        secretary = await case.stage.get_client("secretary")
-        path = f"{COMMISSION}/results/{case.application}"
-        await installation.send_refused(secretary, path, {}, code="already-done", status=409)

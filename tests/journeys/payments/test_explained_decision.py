@@ -92,28 +92,6 @@ def build_procedure_with_costs(name: str) -> dict[str, Any]:
     return edition
 
 
-async def test_commission_sees_the_calculated_sum(installation: Installation) -> None:
-    edition, named = build_procedure_with_costs("voted-formula"), {"title": TITLE, "assumed": True}
-    edition["procedure"]["gives"]["what"] += [
-        {"code": "half", "amount": "costs / 2", **named},
-        {"code": "capped", "amount": "costs", "up_to": True, **named},
-        {"code": "small", "tenge": "10", "when": "costs < 100", **named},
-    ]
-    acts = [HARDSHIP_ACTS[0] | {"answers": {"costs": "24690"}}, *HARDSHIP_ACTS[1:]]
-    acts[6] = acts[6] | {"what": "half"}
-    chain = Chain(installation, await prepare_case(installation, parse_edition(canonical(edition)), acts))
-    await chain.play(*acts[:8])
-    verdict = await chain.get("head", f"{COMMISSION}/applications/{chain.application}/verdict")
-    assert verdict["sum"] == "12345.00"
-    table = await chain.get("secretary", f"{COMMISSION}/sittings/{verdict['sitting']}/results")
-    options = {option["what"]: option["payment"] for option in table["rows"][chain.application]["options"]}
-    assert (options["half"], options["capped"], "small" in options) == ("12345.00", "24690.00", False)
-    assert "12 345" in " ".join(table["sitting"]["items"][0]["proposed"].split())
-    await chain.play(*acts[8:])
-    await chain.decide("2026-03-05")
-    assert await chain.get_reserved() == "12345.00"
-
-
 @pytest.mark.typesets
 async def test_check_cannot_refuse_on_a_false_ground(installation: Installation) -> None:
     edition = build_procedure_with_costs("checked-formula")

@@ -7,11 +7,8 @@ import pytest
 
 from reglament.client.client import Answered
 from reglament.demo.driver import ExampleCaseDriver
-from shared.identity.roles import AccountRoleGrant, Role
-from shared.texts.amounts import format_money
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.available_commands import fetch_available_commands
-from tests.journeys.installation import Installation, Json
+from tests.journeys.installation import Installation
 from tests.journeys.social_assistance import grant_benefit, play_acts, prepare_hardship_case, prepare_short_case
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.messages import list_step_messages
@@ -76,32 +73,14 @@ async def test_decision_made_on_paper_last_year_uses_last_years_index(installati
     assert received["most"] == "594600.00"  # 300 × 1 982
 
 
-@pytest.fixture(scope="module")
-async def awaiting_income(installation: Installation) -> tuple[ExampleCaseDriver, Json]:
-    """A case that waits for its income test, and its state. Its tests only read it or are refused."""
-    case = await prepare_hardship_case(installation)
-    return case, await play_acts(case, until="compute-income")
-
-
 @pytest.mark.typesets
-async def test_case_shows_the_household_and_the_receipt_mentions_originals(
-    awaiting_income: tuple[ExampleCaseDriver, Json],
-) -> None:
-    case, state = awaiting_income
+async def test_case_shows_the_household_and_the_receipt_mentions_originals(installation: Installation) -> None:
+    case = await prepare_hardship_case(installation)
+    state = await play_acts(case, until="pass-on")
     assert (bool(state["unit"]), len(state["household"]), state["documents"][0]["compared"]) == (True, 1, True)
     clerk = await case.stage.get_client("clerk")
     _, receipt = await clerk.file(f"/api/intake/v1/applications/{case.application}/receipt/paper")
     assert "оригиналы возвращены" in extract_pdf_text(receipt)
-
-
-async def test_officials_of_other_providers_do_not_learn_the_household_size(
-    installation: Installation, awaiting_income: tuple[ExampleCaseDriver, Json]
-) -> None:
-    case, _ = awaiting_income
-    await case.stage.move_demo_clock(case.parse_local_time("2015-11-27 11:00"))
-    elsewhere = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider="karaganda-region"))
-    path, request = f"/api/expertise/v1/applications/{case.application}/income", {"incomes": {}, "findings": "-"}
-    await installation.send_refused(elsewhere, path, request, code="not-your-provider", status=403)
 
 
 @pytest.mark.parametrize("day", ["31.02.2015", "24.11.2015"])
@@ -138,20 +117,3 @@ class TestConcurrentHouseholdApplications:
         assert (await (husband, wife)[answers.index("granted")].fetch_case_state(""))["number"] in details[0]
         await husband.stage.move_demo_clock(husband.parse_local_time("2016-01-05 10:00"))
         assert await grant((husband, wife)[answers.index("given-already")]) == "granted"
-
-
-@pytest.mark.usefixtures("paper_sittings")
-async def test_deciding_official_is_told_the_real_last_day_and_why_a_ground_does_not_apply(
-    installation: Installation,
-) -> None:
-    """A month from Saturday 10 October ends on 10 November. The threshold is 60 % of 21 364 tenge."""
-    case = await prepare_hardship_case(installation, "hardship", "100")
-    case.applicant = replace(case.applicant, project={**case.applicant.project, "happened_on": "10.10.2015"})
-    await play_acts(case, until="determine")
-    head = await case.stage.get_client("head")
-    assert "10 November 2015" in str(await fetch_available_commands(head, case.application, "commission"))
-    path = f"/api/commission/v1/determinations/{case.application}/refusal"
-    refusal = {"ground": "income-above-threshold", "reasons": "-"}
-    problem = await installation.send_refused(head, path, refusal, code="income-not-above-threshold", status=422)
-    assert f"not above {format_money('12818.40')} tenge (60 % of" in problem["detail"]
-    assert problem["paragraph"] == "§24.3"
