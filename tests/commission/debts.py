@@ -5,7 +5,7 @@ from uuid import UUID
 
 import pytest
 
-from services.commission.benefits.entitlement import updates
+from services.commission.benefits.entitlement import chain_changes
 from services.commission.benefits.entitlement.domain import Entitlement
 from tests.commission.calculated import FIELDS, MONTHLY, apply, recalculate, require_journal_to_agree
 from tests.commission.district import District
@@ -40,8 +40,8 @@ async def lose_debt_as_earlier_release(district: District) -> UUID:
     successor = await replace_grant(district, first, "quarter")
     district.set_date(5, 20)
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(updates, "rebalance_chain", lambda *_: None)
-        patch.setattr(updates, "correct_balance_of_earlier_release", lambda *_: None)
+        patch.setattr(chain_changes, "rebalance_chain", lambda *_: None)
+        patch.setattr(chain_changes, "correct_balance_of_earlier_release", lambda *_: None)
         patch.setattr(
             Entitlement, "recalculate", lambda one, *args, **_: one._record_benefit_recalculated(*args, False, False)
         )

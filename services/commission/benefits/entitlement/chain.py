@@ -3,7 +3,7 @@
 Each case has its own `Entitlement`, so every stop and every change of account is written to all of them in one commit.
 """
 
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
@@ -12,10 +12,11 @@ from uuid import UUID
 
 from services.commission.benefits.entitlement.case_balance import CaseBalance
 from services.commission.benefits.entitlement.chain_balance import balance_chain
+from services.commission.benefits.entitlement.chain_stops import copy_missing_stops, iter_missing_stops
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.monthly_sums import ZERO, total
 from services.commission.benefits.entitlement.payee import get_payee, list_payment_details_changes
-from services.commission.benefits.entitlement.values import PaymentDetailsChange, PaymentStop, SentPayment, StopEntry
+from services.commission.benefits.entitlement.values import PaymentDetailsChange, SentPayment
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.refusals import UnknownApplication
@@ -111,33 +112,17 @@ class BenefitChain:
 
     def lags_behind(self, case: Case, entitlement: Entitlement) -> bool:
         """Return whether an entitlement lacks one of the chain's stops, or its latest account."""
-        return any(self._iter_missing_stops(entitlement)) or self.find_newer_details(case, entitlement) is not None
+        lacks_stop = any(iter_missing_stops(self.entitlements, entitlement))
+        return lacks_stop or self.find_newer_details(case, entitlement) is not None
 
     def bring_up_to_date(self, case: Case, entitlement: Entitlement, work: UnitOfWork) -> None:
         """Give an entitlement the chain's stops and its latest account. The caller saves it and adjusts the budget.
 
         A successor's new entitlement needs this, and so does one that an earlier release left out of a change.
         """
-        for stop, entry in self._iter_missing_stops(entitlement):
-            if any(stop == other.revocation_stop for other in self.entitlements):
-                entitlement.stop_for_revocation(stop.ground, stop.arose, entry.by, work.now)
-            else:
-                entitlement.stop_benefit(
-                    stop.ground,
-                    stop.arose,
-                    entry.by,
-                    work.now,
-                    case.calendar.zone,
-                    claims_paid_sum=entry.claims_paid_sum,
-                )
+        copy_missing_stops(self.entitlements, entitlement, work.now, case.calendar.zone)
         if change := self.find_newer_details(case, entitlement):
             entitlement.set_payment_details(change)
-
-    def _iter_missing_stops(self, entitlement: Entitlement) -> Iterator[tuple[PaymentStop, StopEntry]]:
-        for other in self.entitlements:
-            for stop in other.stops:
-                if not entitlement.find_payment_stop(stop.ground, stop.arose):
-                    yield stop, other.stop_entries[stop]
 
     def find_newer_details(self, case: Case, entitlement: Entitlement) -> PaymentDetailsChange | None:
         """Return the chain's latest change of payment details, unless the entitlement already has those details.

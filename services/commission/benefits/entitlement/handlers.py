@@ -13,6 +13,7 @@ from fastapi import Path
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.case_benefit import calculate_benefit_of_case
+from services.commission.benefits.entitlement.chain_changes import ReservationChange
 from services.commission.benefits.entitlement.commands import SetBudget
 from services.commission.benefits.entitlement.corrected_stops import fit_stops_to_corrected_grant
 from services.commission.benefits.entitlement.domain import Entitlement
@@ -159,7 +160,8 @@ async def _reserve_and_save_entitlement(
         return entitlement
     entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year, by_payment_year=by_payment_year)
     if by_payment_year:
-        await adjust_money_reserved_in_budgets(work, case.application, entitlement.gives, {}, entitlement.reservations)
+        change = ReservationChange(case.application, entitlement.gives, {}, entitlement.reservations)
+        await adjust_money_reserved_in_budgets(work, change)
     else:
         await reserve_money_in_budget(work, case, gives, benefit, year)
         if stopped_amount := Decimal(benefit.total) - entitlement.cost_to_budget:

@@ -1,7 +1,7 @@
 """Recalculates provisional months when the figure that they have waited for is entered, or arrives in a file."""
 
 import asyncio
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date
 from decimal import Decimal
@@ -12,7 +12,6 @@ from uuid import UUID
 from pydantic_core import from_json
 
 from services.commission.benefits.entitlement.chain import load_chain
-from services.commission.benefits.entitlement.chain_balance import list_months_of_added_excess
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import (
     collect_covered_months,
@@ -38,11 +37,12 @@ from services.commission.benefits.entitlement.updates import (
     reapply_reasons_to_stop_benefit,
     save_entitlement_and_budget_on_exit,
 )
+from services.commission.benefits.entitlement.write_offs import list_months_overpaid_by_recalculation
 from shared.case.case import Case
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import build_subject_id_for_reference_amounts, collect_reference_amounts
-from shared.case.money.payment_status import get_granted_sum_by_month, list_covered_months
+from shared.case.money.payment_status import list_covered_months
 from shared.case.money.recalculations import find_household_of_month, list_calculations_in_force
 from shared.contracts.calculation import CalculatedPayment, Calculation
 from shared.contracts.recalculations import BenefitRecalculated
@@ -217,10 +217,7 @@ async def apply_recalculation(
     """Replace the entitlement's payments, and return the event to publish. An indexation is due by law, so it may overdraw."""
     assert change.gives
     chain = await load_chain(work, await load_case(work, entitlement.application), entitlement)
-    overpaid: Collection[date] = ()
-    if any(member.write_offs for member in chain.entitlements):
-        balances = [member.balance for member in chain.entitlements]
-        overpaid = list_months_of_added_excess(balances, get_granted_sum_by_month(change.gives))
+    overpaid = list_months_overpaid_by_recalculation(chain.entitlements, change.gives)
     async with save_entitlement_and_budget_on_exit(
         work, entitlement, may_overdraw=change.is_indexation, new_debt_months=overpaid
     ):

@@ -5,28 +5,20 @@ cases is paid. Returned payments and overpayments are still recorded on the enti
 `save_entitlement_and_budget_on_exit` then updates the newer entitlements.
 """
 
-from collections.abc import Sequence
-from dataclasses import replace
 from datetime import date, datetime
 from decimal import Decimal
 
 from services.commission.benefits.confirmation.unconfirmed_grants import queue_rejected_grants_again
-from services.commission.benefits.entitlement.budget_shares import keep_money_in_its_budget
 from services.commission.benefits.entitlement.case_balance import CaseBalance
 from services.commission.benefits.entitlement.chain import iter_earlier_entitlements, load_chain
 from services.commission.benefits.entitlement.chain_balance import balance_chain
+from services.commission.benefits.entitlement.chain_changes import hand_over_chain
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.monthly_sums import ZERO, deduct, total
+from services.commission.benefits.entitlement.monthly_sums import total
 from services.commission.benefits.entitlement.payee import get_payee
-from services.commission.benefits.entitlement.rebalancing import (
-    add_reservations,
-    correct_balance_of_earlier_release,
-    rebalance_chain,
-)
 from services.commission.benefits.entitlement.refusals import PaymentSentInEarlierCase
 from services.commission.benefits.entitlement.updates import (
     adjust_money_reserved_in_budgets,
-    prepare_chain_for_change,
     save_entitlement_and_budget_on_exit,
 )
 from shared.case.case import Case
@@ -63,41 +55,15 @@ async def replace_earlier_entitlement(
     """
     chain = await load_chain(work, case, entitlement)
     members = chain.entitlements
-    await prepare_chain_for_change(work, members)
-    reserved = add_reservations(members[:-1])
-    take_over_chain(entitlement, members[:-1], at)
-    with keep_money_in_its_budget(members, at):
-        earlier.hand_over(case.application, case.registered.number, at)
+    with hand_over_chain(members, case.registered.number, at, work.now) as changes:
         chain.bring_up_to_date(case, entitlement, work)
-        rebalance_chain(members, at)
     if earlier.has_returned_payment:
         hold_payments_if_failed_account_is_reused(work, case, entitlement, earlier_case, earlier)
-    await adjust_money_reserved_in_budgets(
-        work, entitlement.application, entitlement.gives, reserved, add_reservations(members)
-    )
+    await adjust_money_reserved_in_budgets(work, *changes)
     if entitlement.due_sum_by_month:
         await queue_rejected_grants_again(work, case)
     for member in members:
         work.save_aggregate(member)
-
-
-def take_over_chain(successor: Entitlement, chain: Sequence[Entitlement], at: datetime) -> None:
-    """Count the chain's payments for the successor's months, and give it what the chain has reserved.
-
-    The recount can reopen months of the cancelled decision. They were never reserved, so the successor's budget pays.
-    """
-    earlier = chain[-1]
-    with keep_money_in_its_budget(chain, at):
-        correct_balance_of_earlier_release(chain, at)
-        reserved = add_reservations(chain)
-        inheriting = replace(successor.balance, forfeited=earlier.balance.forfeited)
-        *replaced, own = balance_chain([*(member.balance for member in chain), inheriting])
-        for member, balance in zip(chain, replaced, strict=True):
-            member.set_chain_share(balance.share, at)
-    reopened = deduct(add_reservations(chain), reserved)
-    offered = earlier.transferable_reservations
-    inherited = {budget: max(amount - reopened.get(budget, ZERO), ZERO) for budget, amount in offered.items()}
-    successor.take_over(inherited, own.share.earlier, at, earlier.forfeits)
 
 
 async def add_sum_paid_before(work: UnitOfWork, case: Case, benefit: Giving) -> Giving:

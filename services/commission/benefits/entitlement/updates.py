@@ -1,9 +1,8 @@
 """Updates a granted benefit, the rest of its chain and their budgets in one commit."""
 
-from collections.abc import AsyncIterator, Collection, Iterable, Mapping, Sequence
+from collections.abc import AsyncIterator, Collection, Iterable, Sequence
 from contextlib import asynccontextmanager
 from datetime import date
-from decimal import Decimal
 from uuid import UUID
 
 from services.commission.benefits.confirmation.unconfirmed_grants import (
@@ -11,24 +10,19 @@ from services.commission.benefits.confirmation.unconfirmed_grants import (
     require_grant_confirmed,
 )
 from services.commission.benefits.entitlement.budget import YearlyBudget
-from services.commission.benefits.entitlement.budget_shares import keep_money_in_its_budget
 from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
+from services.commission.benefits.entitlement.chain_changes import ReservationChange, change_chain
+from services.commission.benefits.entitlement.chain_stops import list_months_claimed_from_chain, stop_entitlements
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.erasures import hide_benefit_stop_reasons_of_erased_people
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent
-from services.commission.benefits.entitlement.rebalancing import (
-    add_reservations,
-    correct_balance_of_earlier_release,
-    rebalance_chain,
-)
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.benefits.entitlement.refusals import PaymentAwaitsCheckOfReturn
 from services.commission.benefits.entitlement.stop_rules import find_stop_ground, is_chain_stopped_by
+from services.commission.benefits.entitlement.unconfirmed_raises import find_unconfirmed_raise
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
-from services.commission.benefits.entitlement.write_offs import let_needless_write_offs_lapse
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.contracts.commission import Giving
 from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.people import part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -49,21 +43,19 @@ async def save_entitlement_and_budget_on_exit(
         grants = (await load_chain(work, case, entitlement)).grants
     members = [member for _, member in grants]
     newest_case, newest = grants[-1]
-    await prepare_chain_for_change(work, members)
-    reserved = add_reservations(members)
     before = newest.balance
-    with keep_money_in_its_budget(members, work.now):
-        if len(members) > 1:
-            correct_balance_of_earlier_release(members, work.now)
-        await let_needless_write_offs_lapse(work, newest_case, members, new_debt_months)
+    has_write_offs = any(member.write_offs for member in members)
+    with change_chain(
+        members,
+        entitlement,
+        work.now,
+        unconfirmed_raise=await find_unconfirmed_raise(work, newest_case, newest) if has_write_offs else {},
+        is_correctable=has_write_offs and len(members) > 1 and not newest_case.progress.ended,
+        may_overdraw=may_overdraw,
+        new_debt_months=new_debt_months,
+    ) as changes:
         yield
-        if len(members) > 1:
-            rebalance_chain(members, work.now)
-    needed = add_reservations(members)
-    is_no_dearer = sum(needed.values()) <= sum(reserved.values())
-    await adjust_money_reserved_in_budgets(
-        work, entitlement.application, entitlement.gives, reserved, needed, may_overdraw=may_overdraw or is_no_dearer
-    )
+    await adjust_money_reserved_in_budgets(work, *changes)
     if entitlement.share:
         await work.load_stream_version_before_append(part_of(entitlement.application, entitlement.share.part))
     elif not before.due and newest.due_sum_by_month:
@@ -74,45 +66,12 @@ async def save_entitlement_and_budget_on_exit(
         await reapply_reasons_to_stop_benefit(work, newest_case, newest)
 
 
-async def prepare_chain_for_change(work: UnitOfWork, members: Sequence[Entitlement]) -> None:
-    """Pin the successors' journal entries, and move any debt that an earlier release charged to the wrong year.
-
-    That money has been spent, so moving it may overdraw a budget, and must not fail the change.
-    """
-    for member in members:
-        member.pin_successors_entries()
-    for member in members:
-        if member.misplaced_debt:
-            reserved = member.reservations
-            member.charge_debts_to_paying_budgets(work.now)
-            await adjust_money_reserved_in_budgets(
-                work, member.application, member.gives, reserved, member.reservations, may_overdraw=True
-            )
-
-
-async def adjust_money_reserved_in_budgets(
-    work: UnitOfWork,
-    application: UUID,
-    gives: Giving,
-    before: Mapping[str, Decimal],
-    after: Mapping[str, Decimal],
-    *,
-    may_overdraw: bool = False,
-) -> None:
-    """Change the sums reserved for an application in yearly budgets from `before` to `after`. Raises InsufficientBudget.
-
-    Both arguments map the stream id of a yearly budget to the sum reserved in it. A calculated payment of a coming year
-    overdraws that year's budget until the head enters its amount.
-    """
-    for stream in sorted({*before, *after}):
-        if difference := after.get(stream, Decimal(0)) - before.get(stream, 0):
+async def adjust_money_reserved_in_budgets(work: UnitOfWork, *changes: ReservationChange) -> None:
+    """Raises InsufficientBudget."""
+    for change in changes:
+        for stream in change.differences:
             budget = await load_or_open_budget(work, stream, work.actor.account or UUID(int=0))
-            if difference < 0:
-                budget.release_reserved_money(application, -difference)
-            elif may_overdraw or (gives.schedule and budget.year > work.now.year and budget.awaits_amount):
-                budget.reserve_spent_money(application, difference)
-            else:
-                budget.reserve_money(application, difference)
+            change.apply_to(budget, work.now)
             await save_budget(work, budget)
 
 
@@ -191,15 +150,11 @@ async def stop_chain(
     work: UnitOfWork, chain: BenefitChain, reason: ReasonToStopBenefits, *, claims_paid_sum: bool = False
 ) -> None:
     """Stop every benefit of a chain. With `claims_paid_sum`, even a one-time sum that was paid in time is owed."""
-    terms = {"claims_paid_sum": claims_paid_sum, "counts_as_one_time": not chain.entitlements[-1].gives.every}
+    members = chain.entitlements
     zone = chain.case.calendar.zone
-    claimed = set()
-    for entitlement in chain.entitlements:
-        spared = entitlement.list_spared_payments(reason.since, zone, **terms)
-        claimed |= entitlement.list_months_claimed_by_stop(reason.since, spared)
-    async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1], new_debt_months=claimed):
-        for entitlement in chain.entitlements:
-            entitlement.stop_benefit(reason.ground, reason.since, reason.by, work.now, zone, **terms)
+    claimed = list_months_claimed_from_chain(members, reason.since, zone, claims_paid_sum=claims_paid_sum)
+    async with save_entitlement_and_budget_on_exit(work, members[-1], new_debt_months=claimed):
+        stop_entitlements(members, reason, work.now, zone, claims_paid_sum=claims_paid_sum)
 
 
 async def apply_reasons_to_stop_benefit(

@@ -1,19 +1,30 @@
 """Keeps a write-off from forgiving a later debt, once its own debt has gone."""
 
 from collections.abc import Collection, Sequence
-from datetime import date
+from datetime import date, datetime
 from decimal import Decimal
 
-from services.commission.benefits.entitlement.chain_balance import balance_with_sums
+from services.commission.benefits.entitlement.chain_balance import balance_with_sums, list_months_of_added_excess
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.monthly_sums import add, cap, deduct, group_by_month
-from services.commission.benefits.entitlement.unconfirmed_raises import find_unconfirmed_raise
-from shared.case.case import Case
-from shared.kernel.commands.unit_of_work import UnitOfWork
+from services.commission.benefits.entitlement.monthly_sums import MonthlySums, add, cap, deduct, group_by_month
+from shared.case.money.payment_status import get_granted_sum_by_month
+from shared.contracts.commission import Giving
 
 
-async def let_needless_write_offs_lapse(
-    work: UnitOfWork, newest_case: Case, chain: Sequence[Entitlement], new_debt_months: Collection[date]
+def list_months_overpaid_by_recalculation(chain: Sequence[Entitlement], gives: Giving) -> set[date]:
+    """Only a write-off depends on these months, so a chain without one is not balanced for them."""
+    if not any(member.write_offs for member in chain):
+        return set()
+    return list_months_of_added_excess([member.balance for member in chain], get_granted_sum_by_month(gives))
+
+
+def let_needless_write_offs_lapse(
+    chain: Sequence[Entitlement],
+    unconfirmed_raise: MonthlySums,
+    new_debt_months: Collection[date],
+    at: datetime,
+    *,
+    is_correctable: bool,
 ) -> None:
     """Call this before the chain changes. It changes no sum.
 
@@ -22,19 +33,18 @@ async def let_needless_write_offs_lapse(
     """
     if not any(member.write_offs for member in chain):
         return
-    confirmed = deduct(chain[-1].granted_sums, await find_unconfirmed_raise(work, newest_case, chain[-1]))
+    confirmed = deduct(chain[-1].granted_sums, unconfirmed_raise)
     balances = balance_with_sums([member.balance for member in chain], confirmed)
     returned = group_by_month((part.month, part.sum) for member in chain for part in member.returned_payments)
     unused = deduct(add(*(one.write_offs for one in balances)), add(*(one.forgivable for one in balances)))
-    is_correctable = len(chain) > 1 and not newest_case.progress.ended
     needless = {} if is_correctable else deduct(unused, returned)
     needless |= {month: amount for month, amount in unused.items() if month in new_debt_months}
     for member in reversed(chain):
-        needless = _let_unused_sums_lapse(work, member, needless)
+        needless = _let_unused_sums_lapse(member, needless, at)
 
 
 def _let_unused_sums_lapse(
-    work: UnitOfWork, entitlement: Entitlement, needless: dict[date, Decimal]
+    entitlement: Entitlement, needless: dict[date, Decimal], at: datetime
 ) -> dict[date, Decimal]:
     """Start with the latest write-off, but keep those of a sent refund longest. Return what is left of `needless`."""
     has_refund = bool(entitlement.balance.refunded)
@@ -43,6 +53,6 @@ def _let_unused_sums_lapse(
         balance = entitlement.balance
         unused = cap(write_off.sums, deduct(balance.write_offs, balance.forgivable))
         if lapsed := cap(unused, needless):
-            entitlement.let_write_off_lapse(write_off.ordinal, lapsed, work.now)
+            entitlement.let_write_off_lapse(write_off.ordinal, lapsed, at)
             needless = deduct(needless, lapsed)
     return needless

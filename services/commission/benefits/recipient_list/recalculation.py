@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from decimal import Decimal
 from uuid import UUID
 
+from services.commission.benefits.entitlement.chain_changes import ReservationChange
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.monthly_sums import total
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent, get_payee
@@ -54,7 +55,8 @@ async def change_sum_of_list(work: UnitOfWork, case: Case, gives: Giving, by: UU
     payment.recalculate(gives, f"{added:.2f}", by, work.now)
     work.save_aggregate(payment)
     if budget := get_budget_of_list(case):
-        await adjust_money_reserved_in_budgets(work, case.application, gives, {}, {budget: added}, may_overdraw=True)
+        change = ReservationChange(case.application, gives, {}, {budget: added}, may_overdraw=True)
+        await adjust_money_reserved_in_budgets(work, change)
     if not payment.paid_at:
         await _recalculate_separate_shares(work, case, gives)
 
@@ -97,8 +99,8 @@ async def _recalculate_shares(work: UnitOfWork, case: Case, shares: Sequence[Ent
         if find_reason_payment_cannot_be_sent(case, entitlement):
             entitlement.tell_recipient_of_hold(work.now)
         work.save_aggregate(entitlement)
-    needed = add_reservations(outdated)
-    await adjust_money_reserved_in_budgets(work, case.application, gives, reserved, needed, may_overdraw=True)
+    change = ReservationChange(case.application, gives, reserved, add_reservations(outdated), may_overdraw=True)
+    await adjust_money_reserved_in_budgets(work, change)
     for entitlement in outdated:
         await reapply_reasons_to_stop_benefit(work, case, entitlement)
 
