@@ -21,24 +21,19 @@ from tests.commission.office import (
 from tests.commission.regions import Region, open_region
 from tests.support.apis import borrow_routes
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
-from tests.support.stores import FixedClock, open_empty_vault
+from tests.support.service_driver import run_service
 from tests.support.typesetting import skip_typesetting  # noqa: F401 - a fixture
 from tests.support.warm_stores import WarmStores
 
 
 @asynccontextmanager
 async def open_office(postgres: EmbeddedPostgres, warm_stores: WarmStores) -> AsyncIterator[CommissionDriver]:
-    vault = await open_empty_vault(postgres)
-    async with warm_stores.lend("commission") as store:
-        node = build(store, vault, FixedClock())
-        await node.start()
+    async with run_service("commission", build, postgres, warm_stores) as node:
         transport = httpx.ASGITransport(borrow_routes(app(node, TOKEN_SIGNING_KEY.public_key(), SECRET)))
         async with httpx.AsyncClient(transport=transport, base_url="http://commission") as client:
-            office = CommissionDriver(store, vault, node, client)
+            office = CommissionDriver(node.store, node.vault, node, client)
             await office.prepare()
             yield office
-        await node.stop()
-    await vault.pool.close()
 
 
 @pytest.fixture(scope="module")

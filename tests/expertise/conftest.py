@@ -11,7 +11,7 @@ from tests.expertise.driver import COLLEAGUE, LEAD, ExpertiseDriver
 from tests.expertise.household import Household, send_to_site_commission
 from tests.support.apis import build_with_borrowed_routes
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
-from tests.support.stores import FixedClock, open_empty_vault
+from tests.support.service_driver import run_service
 from tests.support.typesetting import skip_typesetting  # noqa: F401 - a fixture
 from tests.support.warm_stores import WarmStores
 
@@ -21,19 +21,14 @@ SECRET = b"secret of the tests"
 @pytest.fixture(scope="module")
 async def expertise(postgres: EmbeddedPostgres, warm_stores: WarmStores) -> AsyncIterator[ExpertiseDriver]:
     """One expertise service for the tests of a file. Creating a case sets its clock."""
-    vault = await open_empty_vault(postgres)
-    async with warm_stores.lend("expertise") as store:
-        node = build(store, vault, FixedClock())
-        await node.start()
+    async with run_service("expertise", build, postgres, warm_stores) as node:
         api = build_with_borrowed_routes(app, node, ExpertiseDriver.signing_key.public_key(), SECRET)
         async with httpx.AsyncClient(transport=httpx.ASGITransport(api), base_url="http://expertise") as client:
             client.headers["Accept-Language"] = "en"
-            driver = ExpertiseDriver(store, vault, node, client)
+            driver = ExpertiseDriver(node.store, node.vault, node, client)
             await driver.name_official(LEAD, "Лаура Бекова")
             await driver.name_official(COLLEAGUE, "Виктор Цой")
             yield driver
-        await node.stop()
-    await vault.pool.close()
 
 
 @pytest.fixture

@@ -1,7 +1,8 @@
 """What the drivers of single services share: requests over HTTP, and other services' events written to the store."""
 
 import json
-from collections.abc import Callable, Mapping
+from collections.abc import AsyncIterator, Callable, Mapping
+from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from typing import Any, ClassVar, cast
@@ -10,6 +11,7 @@ from uuid import UUID, uuid4
 import httpx
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
+from deploy.postgres.embedded import EmbeddedPostgres
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.loading import build_case, load_regulation_editions_for_events
@@ -28,11 +30,26 @@ from tests.support.aggregate_read_models import (
     are_read_models_of_aggregates_current,
     list_read_models_of_integration_events,
 )
-from tests.support.stores import FixedClock
+from tests.support.stores import FixedClock, open_empty_vault
 from tests.support.waiting import eventually
+from tests.support.warm_stores import WarmStores
 
 LAST_POSITION_SQL = "select tx, position from events where subject is not null order by tx desc, position desc limit 1"
 APPLICANT_NAME = "Сейітова Күләш"
+
+
+@asynccontextmanager
+async def run_service(
+    name: str, build: Callable[..., ServiceNode], postgres: EmbeddedPostgres, warm_stores: WarmStores
+) -> AsyncIterator[ServiceNode]:
+    """Stop the service even if a fixture fails. Its loops would keep the test run from ending."""
+    async with AsyncExitStack() as stack:
+        vault = await open_empty_vault(postgres)
+        stack.push_async_callback(vault.pool.close)
+        node = build(await stack.enter_async_context(warm_stores.lend(name)), vault, FixedClock())
+        stack.push_async_callback(node.stop)
+        await node.start()
+        yield node
 
 
 @dataclass
