@@ -253,6 +253,18 @@ async def test_head_raises_all_benefits_in_batches(district: District, monkeypat
     assert refused.json()["code"] == "no-benefit-to-raise"
 
 
+async def test_head_cannot_raise_a_benefit_that_loses_in_an_earlier_month(district: District) -> None:
+    """The corrected line would lower April to 57,000, and raise May and June to 69,000."""
+    benefit = BENEFITS[0] | {"amount": f"100000 - poverty_line if month <= received else {SHORTFALL}"}
+    await district.publish_edition(False, what=[benefit], fields=FIELDS, once_a_year=None)
+    family = await grant_family(district)
+    await enter_figure(district, "43000.00")
+    assert await list_causes(district) == ["figure-corrected"]
+    path = f"{district.payments_path}/figure-corrections"
+    assert await district.office.post_refused(HEAD, path) == "no-benefit-to-raise"
+    assert await get_thousands(district, family) == [60, 60, 60]
+
+
 async def test_index_that_a_file_corrects_raises_a_fixed_benefit(
     district: District, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

@@ -274,6 +274,13 @@ class TestDebt:
         await revoke(owing.office, owing.application)
         assert await self.get_posted(owing, "owed", "written_off") == ["500000.00", ZERO]
 
+    async def test_decider_writes_nothing_off_under_separate_duties(self, owing: Grant) -> None:
+        office = owing.office
+        await owing.switch_on("separate-duties")
+        office.grants[ASEL] += office.grants[EXECUTOR]
+        assert await office.post_refused(ASEL, f"{owing.path}/write-offs", reason="-") == "decider-may-not-pay"
+        assert await owing.record("write-offs", reason="-") is None
+
     async def test_confirmed_write_off_of_the_whole_debt_can_be_reversed(self, owing: Grant) -> None:
         await owing.switch_on("four-eyes")
         await owing.record("write-offs", reason="ruling 7")
