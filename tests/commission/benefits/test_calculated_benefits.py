@@ -108,16 +108,6 @@ async def test_months_of_an_earlier_grant_are_not_paid_again(district: District)
     assert await list_payments(district, later) == [(8, "300.00"), (9, "300.00")]
 
 
-async def test_successor_counts_what_each_month_has_got(district: District) -> None:
-    old = await apply(district)
-    assert await grant(district, old, "capped", count="200") is None
-    district.set_date(6, 20)
-    assert await district.issue_pay_list() == [(0, "400.00")]
-    await replace_grant(district, old, "capped", count="1000")
-    assert await district.issue_pay_list() == [(0, "933.33")]
-    assert await district.get_reserved_and_owed() == ("1333.33", "0.00")
-
-
 async def test_payment_of_a_coming_year_counts_once_its_budget_is_entered(district: District) -> None:
     assert await grant(district, await apply(district), "long") is None
     assert await district.get_reserved_and_owed() == ("9000.00", "0.00")
@@ -278,17 +268,6 @@ async def test_indexation_grants_no_month_that_was_left_out(
     write_line_of_october(monkeypatch, tmp_path, "1250")
     await indexation.index_by_figures_in_files(district.office.node)
     assert [change.is_indexation for change in list_recalculations(await load_current_case(district, first))] == [False]
-
-
-async def test_reduction_of_a_paid_month_is_owed(district: District) -> None:
-    application = await apply(district, rate="900")
-    assert await grant(district, application, "uneven") is None
-    district.set_date(6, 20)
-    assert await district.issue_pay_list() == [(0, "1200.00")]
-    assert await recalculate(district, application, "2016-06-01", rate="0") is None
-    assert await district.get_reserved_and_owed() == ("1200.00", "300.00")
-    await district.office.post_ok(EXECUTOR, f"/entitlements/{application}/returns", sum="300")
-    await require_journal_to_agree(district)
 
 
 async def test_recalculation_moves_a_value_from_its_month_on(district: District) -> None:

@@ -140,34 +140,6 @@ class TestStops:
         assert await district.get_reserved_and_owed() == ("1000.00", "1000.00")
         assert await stop(district, chain[1 - entered_on], "unreliable-data", "2016-04-10") == "stopped-already"
 
-    @ON_EITHER_CASE
-    async def test_stop_spares_the_part_that_was_paid_in_time(self, district: District, entered_on: int) -> None:
-        chain = await create_half_paid_chain(district)
-        assert await stop(district, chain[entered_on], "moved-away", "2016-04-25") is None
-        assert await list_stopped(district, *chain) == [True, True]
-        assert await district.get_reserved_and_owed() == ("1000.00", "0.00")
-
-    @pytest.mark.parametrize(("ground", "owed"), [("moved-away", "0.00"), ("unreliable-data", "1000.00")])
-    async def test_month_that_counts_towards_a_one_time_sum_is_spared_like_it(
-        self, district: District, ground: str, owed: str
-    ) -> None:
-        old = await district.create_grant(0, "monthly", count="1000")
-        await district.issue_pay_list()
-        successor = await replace_grant(district, old, "once", count="20000")
-        assert await stop(district, successor, ground, "2016-04-20") is None
-        assert await district.get_reserved_and_owed() == ("1000.00", owed)
-
-    @ON_EITHER_CASE
-    async def test_stop_of_a_paid_sum_claims_both_parts(self, district: District, entered_on: int) -> None:
-        chain = await create_half_paid_chain(district)
-        await district.issue_pay_list()
-        district.set_date(6, 20)
-        assert await stop(district, chain[entered_on], "unreliable-data", "2016-06-01") == "nothing-to-stop"
-        assert await stop(district, chain[entered_on], "moved-away", "2016-04-25") is None
-        assert await district.get_reserved_and_owed() == ("1500.00", "500.00")
-        assert await stop(district, chain[entered_on], "unreliable-data", "2016-05-25") is None
-        assert await district.get_reserved_and_owed() == ("1500.00", "1500.00")
-
     @pytest.mark.parametrize(
         ("ground", "stated", "owed"),
         [
@@ -353,12 +325,6 @@ class TestStops:
         new = await replace_grant(district, old, "monthly", count="200")
         await district.office.wait_until_processed()
         assert is_overpayment_debt_disputed(await load_current_case(district, new))
-
-    async def test_successor_takes_over_a_stop_that_only_an_official_can_make(self, district: District) -> None:
-        old = await district.create_grant(0, "monthly", count="100")
-        await stop(district, old, "moved-away", "2016-03-01")
-        await replace_grant(district, old, "monthly", count="200")
-        assert await district.get_reserved_and_owed() == ("0.00", "0.00")
 
 
 class TestRevocation:

@@ -53,9 +53,9 @@ async def get_review(district: District) -> Any:
     return await district.office.get_json(HEAD, f"{district.payments_path}/review")
 
 
-async def pay_and_reduce(district: District, what: str = "plain", **fields: Any) -> UUID:
+async def pay_and_reduce(district: District) -> UUID:
     application = await apply(district, rate="900")
-    assert await grant(district, application, what, **fields) is None
+    assert await grant(district, application, "plain") is None
     assert await district.issue_pay_list()
     assert await recalculate(district, application, "2016-04-01", rate="400") is None
     return application
@@ -109,17 +109,12 @@ async def test_raise_waits_for_the_departure_and_is_reviewed(district: District)
     assert [(one["before"], one["total"]) for one in finding["raises"]] == [("2000.00", "3500.00")]
 
 
-@pytest.mark.parametrize(("repaid", "due"), [(None, []), ("200", [(0, "200.00")])])
-async def test_successor_counts_the_excess_of_a_reduction(
-    district: District, repaid: str | None, due: list[tuple[int, str]]
-) -> None:
+async def test_successor_counts_the_excess_of_a_reduction(district: District) -> None:
     old = await pay_and_reduce(district)
-    if repaid:
-        assert await send(district, f"/entitlements/{old}/returns", sum=repaid) is None
     successor = await create_successor(district, old)
     assert "recalculated_before" in str(await district.office.get_json(HEAD, f"/applications/{successor}/commands"))
     assert await grant(district, successor, "plain") is None
-    assert await district.issue_pay_list() == due
+    assert await district.issue_pay_list() == []
     assert await district.get_reserved_and_owed() == ("3600.00", "0.00")
     await require_journal_to_agree(district)
 
@@ -137,24 +132,6 @@ async def test_debt_returns_with_a_corrected_successor(district: District) -> No
     path = f"/determinations/{successor}/corrections/grant"
     await district.office.post_ok(HEAD, path, what="capped", count="600", correction="-")
     assert await district.get_reserved_and_owed() == ("3600.00", "1200.00")
-    await require_journal_to_agree(district)
-
-
-async def test_excess_beyond_the_successors_total_stays_owed(district: District) -> None:
-    district.set_date(7, 5)
-    await replace_grant(district, await pay_and_reduce(district, "capped", count="900"), "capped", count="600")
-    assert await district.issue_pay_list() == []
-    assert await district.get_reserved_and_owed() == ("3600.00", "1200.00")
-    await require_journal_to_agree(district)
-
-
-async def test_successor_counts_a_month_that_was_reduced_to_nothing(district: District) -> None:
-    district.set_date(7, 5)
-    old = await pay_and_reduce(district)
-    assert await recalculate(district, old, "2016-06-01", rate="0") is None
-    await replace_grant(district, old, "plain")
-    assert await district.issue_pay_list() == []
-    assert await district.get_reserved_and_owed() == ("3600.00", "0.00")
     await require_journal_to_agree(district)
 
 

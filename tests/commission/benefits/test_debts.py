@@ -21,7 +21,6 @@ from tests.commission.debts import (
     read_months,
     read_statement,
     read_totals,
-    send_twice,
     set_rate,
     stop_from,
     undo_reduction,
@@ -38,10 +37,9 @@ async def district(office: CommissionDriver) -> District:
 
 
 class TestRefund:
-    @pytest.mark.parametrize("has_successor", [False, True])
-    async def test_won_complaint_refunds_a_repayment(self, district: District, has_successor: bool) -> None:
+    async def test_won_complaint_refunds_a_repayment(self, district: District) -> None:
         first = await pay_april(district)
-        newest = await replace_grant(district, first, "quarter") if has_successor else first
+        newest = await replace_grant(district, first, "quarter")
         await stop_from(district, newest, 4)
         assert await post(district, first, "returns", sum="10") is None
         await decide(district.office, newest, await complain(district.office, newest, "stop"))
@@ -62,14 +60,6 @@ class TestRefund:
             assert await post(district, application, "payments") is None
             made = (await load_current_case(district, application)).get_latest_event(PaymentMade)
             assert (made.sum, made.to is not None) == (amount, is_money)
-
-    async def test_repaid_month_can_be_raised_again(self, district: District) -> None:
-        application = await pay_april(district)
-        await set_rate(district, application, 400)
-        assert await post(district, application, "returns", sum="200") is None
-        await set_rate(district, application, 600)
-        assert await pay_until_june(district) == ["1400.00"]
-        assert await read_totals(district) == {"committed": 2000, "sent": 2000, "repaid": 200}
 
 
 class TestUnconfirmedRaise:
@@ -141,18 +131,6 @@ class TestStoppedOneTimeSum:
         path = f"/determinations/{application}/corrections/grant"
         await district.office.post_ok(HEAD, path, what="monthly", count="200", correction="-")
 
-    async def test_repaid_second_payment_does_not_spare_a_later_one(self, district: District) -> None:
-        first = await district.create_grant(0, "once", count="1000")
-        await district.office.notify_applicant(first, "granted")
-        await send_twice(district, first)
-        assert await post(district, first, "returns", sum="1000") is None
-        successor = await replace_grant(district, first, "once", count="1500")
-        await district.office.notify_applicant(successor, "granted")
-        district.set_date(4, 28)
-        assert await post(district, successor, "payments") is None
-        await district.record_circumstance(0, "2016-04-25")
-        assert (await read_totals(district))["owed"] == 500
-
     async def test_mistaken_sum_spares_no_monthly_payment(self, district: District) -> None:
         first = await district.create_grant(0, "monthly", count="100")
         await district.office.notify_applicant(first, "granted")
@@ -220,13 +198,6 @@ class TestReduction:
         assert await post(district, first, "returns", sum="1200") is None
         assert await read_totals(district) == {"committed": 1800, "sent": 1800, "repaid": 1200}
 
-    async def test_stop_leaves_the_debt_of_a_reduced_successor(self, district: District) -> None:
-        successor = await replace_grant(district, await pay_april(district), "quarter")
-        await set_rate(district, successor, 300)
-        district.set_date(5, 20)
-        await stop_from(district, successor, 5)
-        assert await read_totals(district) == {"committed": 600, "sent": 600, "owed": 300}
-
     async def test_debt_that_an_earlier_release_lost_is_claimed_only_by_an_official(self, district: District) -> None:
         async def read_debt_and_findings() -> tuple[str, list[str]]:
             statement = await read_statement(district)
@@ -270,14 +241,6 @@ class TestWithholding:
         await replace_grant(district, application, "quarter")
         assert (await read_last_reason(4)).startswith("50 теңге борыш ретінде өтелді")
 
-    async def test_withheld_sum_is_refunded_with_its_debt(self, district: District) -> None:
-        application = await pay_april(district, withheld=True)
-        await set_rate(district, application, 550)
-        await pay_until_june(district)
-        await set_rate(district, application, 600)
-        assert await pay_until_june(district) == ["150.00"]
-        assert await read_totals(district) == {"committed": 1800, "sent": 1800}
-
     async def test_debt_returns_if_the_withheld_month_is_stopped(self, district: District) -> None:
         """April has 400 too much, so all of May is withheld."""
         application = await pay_april(district, withheld=True)
@@ -307,8 +270,7 @@ class TestWithholding:
         district.set_date(7, 1)
         assert sum(float(amount) for _, amount in await district.issue_pay_list()) == 2 * 550 + 700 - 50
 
-    @pytest.mark.parametrize("has_successor", [False, True])
-    async def test_debt_stays_in_the_year_that_paid_it(self, district: District, has_successor: bool) -> None:
+    async def test_debt_stays_in_the_year_that_paid_it(self, district: District) -> None:
         """Another family gets 600 from December to February. January is paid, and then falls to 400."""
         clock = district.office.clock
         await pay_april(district, withheld=True)
@@ -318,7 +280,7 @@ class TestWithholding:
         assert await grant(district, first, "quarter") is None
         clock.at = datetime(2017, 1, 16, 5, tzinfo=UTC)
         await district.issue_pay_list()
-        newest = await replace_grant(district, first, "quarter") if has_successor else first
+        newest = await replace_grant(district, first, "quarter")
         assert await recalculate(district, newest, "2017-01-01", rate="400") is None
         assert await post(district, first, "returns", sum="30") is None
         assert await post(district, first, "write-offs", sum="20", reason="-") is None

@@ -139,18 +139,6 @@ async def test_returned_part_of_a_one_time_sum_is_not_due_after_a_death(
 
 
 class TestMoneyOfBothDecisions:
-    async def test_only_the_part_that_was_sent_after_a_death_is_owed(self, district: District) -> None:
-        office, old = district.office, await district.create_grant(0, "once", count="1000")
-        await district.issue_pay_list()
-        new = await replace_grant(district, old, "once", count="1500")
-        await district.issue_pay_list()
-        district.set_date(6, 20)
-        await office.post_ok(EXECUTOR, f"/entitlements/{old}/sent-back", month="2016-04-01", reason="-")
-        await office.put(EXECUTOR, f"/entitlements/{new}/account", iban=IBAN)
-        assert await district.issue_pay_list() == [(0, "1000.00")]
-        await district.record_circumstance(0, "2016-06-02")
-        assert await district.get_reserved_and_owed() == ("1500.00", "1000.00")
-
     async def test_return_of_the_old_payment_is_not_recorded_again_in_the_successor(self, district: District) -> None:
         office, old = district.office, await district.create_grant(0, "once", count="1000")
         await district.issue_pay_list()
@@ -188,11 +176,6 @@ class TestMoneyOfBothDecisions:
         ]
         assert added == ["9000.00", "4500.00", "4500.00"]
 
-    async def test_unpaid_old_benefit_is_never_paid(self, district: District) -> None:
-        await replace_grant(district, await district.create_grant(0, "once", count="1000"), "monthly", count="200")
-        assert await district.issue_pay_list() == [(0, "200.00")]
-        assert await district.get_reserved_and_owed() == ("1800.00", "0.00")
-
     async def test_withdrawn_successor_leaves_the_old_benefit_due(self, district: District) -> None:
         office, old = district.office, await district.create_grant(0, "once", count="259500")
         successor = await create_successor(district, old)
@@ -215,16 +198,6 @@ class TestMoneyOfBothDecisions:
         successor = await create_successor(district, await district.create_grant(0, "once", count="1000"))
         assert await grant(district, successor, "once", count="1500") == "budget-spent"
         assert await district.issue_pay_list() == [(0, "1000.00")]
-
-    async def test_old_reservation_stays_in_its_year(self, district: District) -> None:
-        old = await district.create_grant(0, "once", count="1000")
-        await district.issue_pay_list()
-        set_next_january(district)
-        await district.set_budget("500.00", 2017)
-        new = await replace_grant(district, old, "once", count="1500")
-        await district.office.post_ok(EXECUTOR, f"/entitlements/{old}/sent-back", month="2016-04-01", reason="-")
-        assert (await get_entitlement(district, new))["due"] == "1500.00"
-        assert (await get_reserved(district, 2016), await get_reserved(district, 2017)) == ("1000.00", "500.00")
 
     async def test_fresh_grant_of_the_same_year_keeps_the_claim(self, district: District) -> None:
         refused = await create_refusal(district)

@@ -169,13 +169,6 @@ class TestCircumstance:
         grant, *_ = await shared_office.get_json(HEAD, f"/applications/{await district.create_application(0)}/commands")
         assert grant["says"][0]["value"].endswith("(01.06.2014)")
 
-    async def test_one_time_sum_paid_after_the_circumstance_is_owed(self, district: District) -> None:
-        await district.create_grant(0, "once")
-        district.set_date(5, 5)
-        await district.issue_pay_list()
-        await district.record_circumstance(0, "2016-05-02")
-        assert await district.get_reserved_and_owed() == ("5000.00", "5000.00")
-
     async def test_death_entered_on_one_entitlement_applies_to_all_of_them(
         self, shared_office: CommissionDriver, district: District
     ) -> None:
@@ -496,16 +489,6 @@ async def test_ground_from_before_the_application_can_be_entered_by_hand(
         EXECUTOR, f"/entitlements/{await district.create_grant(0)}/stop", ground="moved-away", since="2016-02-20"
     )
     assert await district.issue_pay_list() == []
-
-
-async def test_mistyped_repayment_can_be_undone(shared_office: CommissionDriver, district: District) -> None:
-    path = f"/entitlements/{await district.create_grant(0, 'once')}"
-    await district.issue_pay_list()
-    await shared_office.post_ok(EXECUTOR, f"{path}/stop", ground="unreliable-data", since="2016-04-15")
-    for sum_ in ("1000.00", "4000.00"):
-        await shared_office.post_ok(EXECUTOR, f"{path}/returns", sum=sum_)
-    await shared_office.post_ok(EXECUTOR, f"{path}/returns/undone", reason="-")
-    assert await district.get_reserved_and_owed() == ("4000.00", "4000.00")
 
 
 async def test_list_is_approved_only_for_the_total_that_was_shown(

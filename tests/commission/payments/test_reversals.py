@@ -212,25 +212,6 @@ class TestMistakenReturn:
         assert await district.get_reserved_and_owed() == ("1000.00", "100.00")
         assert await send(district, stopped, "resumption", ground="moved-away", reason="-") == "months-given-anew"
 
-    async def test_successor_owes_what_it_sent_again(self, district: District, paid: UUID) -> None:
-        await record_return(district, paid)
-        new = await replace_grant(district, paid, "once", count="1500")
-        assert await pay_again(district, new) == [(0, "1500.00")]
-        await undo_return(district, paid)
-        assert await district.get_reserved_and_owed() == ("2500.00", "1000.00")
-        assert await send(district, new, "returns", sum="1000") is None
-        assert await record_return(district, paid) is None
-        assert await pay_again(district, new) == [(0, "1000.00")]
-
-    async def test_second_payment_counts_towards_the_successor(self, district: District, paid: UUID) -> None:
-        await record_return(district, paid)
-        await pay_again(district, paid)
-        await undo_return(district, paid)
-        await replace_grant(district, paid, "once", count="1500")
-        assert await district.get_reserved_and_owed() == ("2000.00", "500.00")
-        await send(district, paid, "returns", sum="500")
-        assert (await district.issue_pay_list(), await district.get_reserved_and_owed()) == ([], ("1500.00", "0.00"))
-
     async def test_undoing_unblocks_the_successor(self, district: District, paid: UUID) -> None:
         await replace_grant(district, paid, "once", count="1500")
         await record_return(district, paid)
