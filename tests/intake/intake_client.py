@@ -93,7 +93,10 @@ class IntakeClient:
     @property
     def operator(self) -> Client:
         """The public API's client with an operator's token."""
-        return Client(self.client, self.auth_headers(Role.OPERATOR, None)["Authorization"].removeprefix("Bearer "))
+        return self.make_client(Role.OPERATOR, None)
+
+    def make_client(self, role: Role, provider: str | None = PROVIDER, account: UUID | None = None) -> Client:
+        return Client(self.client, self.auth_headers(role, provider, account)["Authorization"].removeprefix("Bearer "))
 
     async def create_official(self, number: str, *grants: AccountRoleGrant) -> UUID:
         """Open an official's account."""

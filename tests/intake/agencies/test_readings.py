@@ -10,6 +10,8 @@ from services.intake.identity.account.accounts import find_account_by_iin_or_bin
 from shared.identity.roles import Role
 from tests.intake.agencies.readings import CASES, get_status, look_up
 from tests.intake.intake_client import IIN, OTHER_IIN, SECRET, IntakeClient
+from tests.intake.online_applicant import OnlineApplicant
+from tests.intake.running_case import RunningCase
 from tests.support.agencies import add_agency
 
 SOZAK = ["sozak-2015/hardship", "sozak-2015/memorial-days"]
@@ -74,3 +76,18 @@ async def test_representative_is_named_in_the_application_and_sees_the_reading(c
     workplace = await connect_agency(counter, "applications")
     assert (await workplace.get(f"{CASES}/{application}/application"))["representative"] == named
     assert len(await list_agency_readings(counter, OTHER_IIN)) == 1
+
+
+async def test_online_case_links_to_its_signed_form_but_its_successor_does_not(
+    counter: IntakeClient, visitor: OnlineApplicant
+) -> None:
+    filing = await (await (await visitor.start_draft()).fill_draft()).file_draft()
+    case = await RunningCase.open(counter, filing.json()["id"])
+    await case.executor.command(f"{case.path}/refusal", {"ground": "incomplete-package", "reasons": "Смета жоқ."})
+    await case.receive_notice("2019-11-25 10:10", "check-refused")
+    successor = await case.cancel_refusal("2019-11-27 17:00")
+    workplace = await connect_agency(counter, "applications")
+    form = (await workplace.get(f"{CASES}/{case.id}/application"))["form"]
+    assert (await workplace.file(form))[1].startswith(b"%PDF")
+    filed = await workplace.get(f"{CASES}/{successor.id}/application")
+    assert (filed["channel"], filed["form"]) == ("portal", None)

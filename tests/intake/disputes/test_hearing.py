@@ -20,6 +20,7 @@ from shared.procedure.editions import PublishedEdition, parse_edition
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.agencies.registers import add_register, read_case
 from tests.intake.intake_client import SAMPLE_PDF, IntakeClient, package_body
+from tests.intake.running_case import RunningCase, send_refused
 from tests.support.law_today import build_grant, local_time
 from tests.support.missing_files import list_missing_files
 
@@ -153,3 +154,24 @@ async def test_unpaid_fee_is_announced_and_left_to_the_executor(counter: IntakeC
     assert "3 декабря 2025 года" in " ".join(extract_pdf_text(letter.content).split())
     set_clock(counter, "2025-12-04 09:00")
     assert await send(counter, application, "refusal") == "accepted"
+
+
+@pytest.fixture
+async def heard(counter: IntakeClient) -> RunningCase:
+    application = await register(counter, "2026-03-05 15:00")
+    assert await send(counter, application, "hearing/announcements") == "accepted"
+    return await RunningCase.open(counter, application)
+
+
+async def test_objection_needs_a_text_or_an_uploaded_scan(heard: RunningCase) -> None:
+    path = f"{heard.path}/hearing/objections"
+    assert (await send_refused(heard.applicant, path, {}))[1] == "objection-empty"
+    assert (await send_refused(heard.applicant, path, {"scans": ["0" * 64]}))[1] == "hearing-scan-not-uploaded"
+    await heard.clerk.command(path, {"scans": [await heard.upload_scan()]})
+
+
+async def test_announcement_takes_five_different_objections(heard: RunningCase) -> None:
+    path = f"{heard.path}/hearing/objections"
+    for text in "112345":
+        await heard.applicant.command(path, {"text": text})
+    assert (await send_refused(heard.applicant, path, {"text": "6"}))[1] == "too-many-objections"

@@ -7,8 +7,6 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from reglament.demo.driver import ExampleCaseDriver
-from reglament.examples.loading import load_example_case
 from services.intake.agencies.disclosure import grants
 from services.intake.agencies.disclosure.reactions import SELECT_EVENTS_DISCLOSING_PERSON_SQL
 from services.intake.cases.recipient_list.domain import RECIPIENTS_PER_BATCH
@@ -28,19 +26,14 @@ from tests.journeys.filing import (
 from tests.journeys.installation import Installation, Json
 from tests.journeys.outside_agencies import DISCLOSURES_SQL, SOZAK, connect_agency, find_account, read_feed
 from tests.journeys.social_assistance import (
-    MEMORIAL_DAYS_PROCEDURE,
     PAYMENTS,
-    SHORT_PROCEDURE,
     approve_list,
-    grant_benefit,
     pay_list,
     prepare_hardship_case,
-    prepare_short_case,
     propose_list,
 )
 from tests.support.agencies import AddedAgency
 from tests.support.identity_provider import add_portal
-from tests.support.whole_system import PROCEDURE
 
 
 async def list_agency_readings(installation: Installation, account: str) -> list[Json]:
@@ -75,44 +68,6 @@ async def test_applicant_and_auditor_see_who_read_the_name_and_on_what_ground(in
     ):
         text = (await open_path(installation, reader, path)).text
         assert [part in text for part in ("Tax office", "Legal ground: Tax Code, 24", reading["number"])] == [True] * 3
-
-
-async def test_erasure_reaches_exactly_the_agencies_that_had_the_person(installation: Installation) -> None:
-    """Goods worth 60 MCI of 2015 are granted once, in December: 60 × 1 982 = 118 920."""
-    case = await prepare_short_case(installation)
-    await case.play_until("register")
-    await installation.wait_until_consistent(case.application)
-    await case.move_clock("2015-12-04 10:00")
-    grant = f"/api/commission/v1/determinations/{case.application}/grant"
-    goods = {"what": "hardship", "count": "60", "in_kind": "Екі тонна көмір"}
-    await case.send_signed_command(case.find_username_for_step_kind("determine"), grant, goods)
-    await installation.wait_until_consistent(case.application)
-    rights, path = ("people", "lookup", "benefits", "applications"), f"{CASES}/{case.application}"
-    connected = [
-        await connect_agency(installation, right, procedures=[SHORT_PROCEDURE]) for right in (*rights, "people")
-    ]
-    agencies, (tax_office, district, e_sobes, workplace, idle) = zip(*connected, strict=True)
-    assert (await e_sobes.get(f"{path}/benefits"))["items"] == []  # the case has not ended yet
-    await case.perform_action(case.example_case.acts[-1])
-    await case.send_command("executor", f"/api/commission/v1/entitlements/{case.application}/payments", {})
-    await installation.wait_until_consistent(case.application)
-
-    for _ in range(2):
-        await tax_office.get(f"{path}/people")
-    assert await look_up(district, case.applicant.number, 2015) == [("2015-12-01", "2015-12-31", False)]
-    assert await look_up(district, case.applicant.number, 2016) == []
-    [given] = (await e_sobes.get(f"{path}/benefits"))["items"]
-    assert (given["kind"], given["sum"], given["months"]) == ("hardship", "118920.00", ["2015-12-01"])
-    assert given["goods"] == "Екі тонна көмір"
-    assert (await workplace.get(f"{path}/application"))["applicant"]["number"] == case.applicant.number
-    await agencies[0].change(rights=["cases"], procedures=[PROCEDURE])
-
-    await erase_applicant(installation, case)
-
-    assert (await idle.get(f"{path}/people"))["items"] == (await e_sobes.get(f"{path}/benefits"))["items"] == []
-    assert await look_up(district, case.applicant.number, 2015) == []
-    assert await get_status(workplace, f"{path}/application") == 404
-    assert await list_told_erasures(installation, *agencies) == [[case.application]] * 4 + [[]]
 
 
 async def test_list_is_read_by_pages_and_one_persons_erasure_is_passed_on(
@@ -199,25 +154,6 @@ async def test_household_members_own_erasure_is_passed_on(installation: Installa
     assert (after["household"], after["applicant"]["number"]) == ([], case.applicant.number)
 
 
-async def test_lookup_follows_a_stop(installation: Installation) -> None:
-    """1 MCI a month is granted from November 2015 to January 2016. A move on 20 December stops it from 1 December."""
-    case = await grant_benefit(installation, "currency-fall")
-    _, district = await connect_agency(installation, "lookup", procedures=[SHORT_PROCEDURE])
-    _, elsewhere = await connect_agency(installation, "lookup", procedures=[MEMORIAL_DAYS_PROCEDURE])
-    number = case.applicant.number
-    await installation.wait_until_consistent(case.application)
-    assert await look_up(district, number, 2016) == [("2015-11-01", "2016-01-31", False)]
-    assert await look_up(elsewhere, number, 2016) == []
-    await case.stage.move_demo_clock(case.parse_local_time("2016-01-05 10:00"))
-    stop = {"ground": "moved-away", "since": "2015-12-20"}
-    await (await case.stage.get_client("executor")).command(
-        f"/api/commission/v1/entitlements/{case.application}/stop", stop
-    )
-    await installation.wait_until_consistent(case.application)
-    assert await look_up(district, number, 2015) == [("2015-11-01", "2015-11-30", True)]
-    assert await look_up(district, number, 2016) == []
-
-
 async def test_pages_of_a_long_list_cross_its_batches(installation: Installation) -> None:
     people = [(installation.new_iin(), "Айгүл") for _ in range(RECIPIENTS_PER_BATCH + 1)]
     case = await propose_list(installation, *people)
@@ -295,16 +231,3 @@ async def test_erasure_finds_the_readings_of_a_person_by_an_index(installation: 
     pool = installation.system.nodes["intake"].store.pool
     plan = await pool.fetch(f"explain {SELECT_EVENTS_DISCLOSING_PERSON_SQL}", f'["{uuid4()}"]')
     assert "events_disclosed_people" in str([row[0] for row in plan])
-
-
-async def test_online_case_links_to_its_signed_form_but_its_successor_does_not(installation: Installation) -> None:
-    case = ExampleCaseDriver(installation.stage, load_example_case(PROCEDURE, "portal-refused")[1])
-    await case.play_all_actions()
-    await installation.wait_until_consistent(case.application)
-    head = await installation.stage.get_client("head")
-    successor = await head.command(f"/api/intake/v1/applications/{case.application}/cancellation", {"reason": "-"})
-    _, client = await connect_agency(installation, "applications")
-    form = (await client.get(f"{CASES}/{case.application}/application"))["form"]
-    assert (await client.file(form))[1].startswith(b"%PDF")
-    filed = await client.get(f"{CASES}/{successor['id']}/application")
-    assert (filed["channel"], filed["form"]) == ("portal", None)

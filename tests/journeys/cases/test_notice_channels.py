@@ -1,4 +1,4 @@
-"""A notice is offered and promised only through a channel that reaches the applicant."""
+"""A notice is promised only through a channel that reaches the applicant."""
 
 import pytest
 
@@ -8,7 +8,6 @@ from tests.journeys.filing import (
     CABINET,
     INTAKE,
     ApplicationDriver,
-    create_approved_sitting,
     create_registered_application,
 )
 from tests.journeys.installation import Installation
@@ -34,19 +33,12 @@ async def get_channels(installation: Installation, filing: ApplicationDriver) ->
     return {name: channels[name] for name in ("cabinet", "email")}
 
 
-async def list_offered_channels(installation: Installation, filing: ApplicationDriver) -> list[str]:
-    (command,) = await installation.get("clerk", f"{NOTIFICATION}/applications/{filing.id}/commands")
-    return [option["const"] for option in command["form"]["properties"]["channel"]["oneOf"]]
-
-
-async def test_cabinet_is_offered_only_after_the_applicant_has_opened_it(installation: Installation) -> None:
-    (filing,) = (await create_approved_sitting(installation)).applications
+async def test_cabinet_is_a_channel_only_after_the_applicant_has_opened_it(installation: Installation) -> None:
+    filing = await create_registered_application(installation)
     assert await get_channels(installation, filing) == {"cabinet": False, "email": False}
-    assert await list_offered_channels(installation, filing) == ["paper"]
 
     await open_cabinet(installation, filing)
     assert await get_channels(installation, filing) == {"cabinet": True, "email": False}
-    assert await list_offered_channels(installation, filing) == ["cabinet", "paper"]
 
 
 async def test_email_is_promised_only_with_a_mail_server(

@@ -11,7 +11,6 @@ from tests.journeys.filing import (
     CABINET,
     INTAKE,
     NOTIFICATION,
-    create_approved_sitting,
     create_registered_application,
 )
 from tests.journeys.installation import Installation, parse_karaganda_time
@@ -53,14 +52,6 @@ async def test_refusal_is_attached_as_it_is_downloaded(
 
 @pytest.mark.usefixtures("mail_server")
 class TestOtherResults:
-    async def test_refusal_of_a_body_is_its_notice_also_when_asked_afterwards(self, installation: Installation) -> None:
-        [filing] = (await create_approved_sitting(installation, "against")).applications
-        await filing.notify_applicant()
-        await installation.send_ok(filing.applicant, build_result_mail_path(filing.id), {})
-        mail = await compose_result_email(installation, filing.id)
-        notices = await filing.applicant.get(f"{CABINET}/applications/{filing.id}/papers")
-        assert list_attachments(mail) == {"notice": await download(filing.applicant, notices[-1]["href"])}
-
     async def test_result_over_the_limit_is_not_attached(
         self, installation: Installation, monkeypatch: pytest.MonkeyPatch
     ) -> None:

@@ -55,8 +55,8 @@ def list_pointers(problem: Json) -> set[str]:
     return {error["pointer"] for error in problem["errors"]}
 
 
-async def prepare_family(installation: Installation) -> StepwiseDriver:
-    """Play a case until its incomes are to be reported."""
+async def prepare_family(installation: Installation, until: str = "inquire") -> StepwiseDriver:
+    """Play a case, by default until its incomes are to be reported."""
     acts: list[dict[str, Any]] = [
         {"do": "register", "answers": {"household": FAMILY}},
         {"do": "pass-on", "step": "send"},
@@ -66,7 +66,7 @@ async def prepare_family(installation: Installation) -> StepwiseDriver:
     case = await prepare_case(
         installation, build_assistance(), [a | {"at": f"{DAY} 1{i}:00"} for i, a in enumerate(acts)]
     )
-    await case.play_until("inquire")
+    await case.play_until(until)
     return case
 
 
@@ -204,7 +204,7 @@ async def test_erasure_leaves_no_answers(installation: Installation) -> None:
 
 
 async def test_draft_asks_again_after_its_household_changes(installation: Installation) -> None:
-    case = await prepare_family(installation)
+    case = await prepare_family(installation, until="register")
     cabinet, drafts = await case.get_applicant_client(), "/api/intake/v1/drafts"
     path = f"{drafts}/{await fill_draft_application(cabinet, case.applicant, case.stage.published.edition)}"
     assert (await cabinet.get(path))["complete"]
@@ -220,7 +220,7 @@ async def test_draft_asks_again_after_its_household_changes(installation: Instal
 
 
 async def test_draft_suggests_the_applicants_answers_of_an_estimate(installation: Installation) -> None:
-    case = await prepare_family(installation)
+    case = await prepare_family(installation, until="register")
     edition = case.stage.published.edition
     cabinet = await case.get_applicant_client()
     estimated = {"household.1.born": "1990-01-01", "household.1.income": "90000", "household.2.born": "2022-03-03"}
@@ -237,7 +237,7 @@ async def test_draft_suggests_the_applicants_answers_of_an_estimate(installation
 
 
 async def test_draft_takes_the_household_on_one_page(installation: Installation) -> None:
-    case = await prepare_family(installation)
+    case = await prepare_family(installation, until="register")
     edition = case.stage.published.edition
     cabinet = await case.get_applicant_client()
     child = case.applicant.list_household(case.procedure)[-1]

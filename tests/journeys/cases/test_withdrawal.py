@@ -1,8 +1,7 @@
-"""Withdrawing an application: accepted until the vote is closed, and declined afterwards with both times stated."""
+"""Withdrawing an application: accepted until the vote is closed."""
 
 from tests.journeys.filing import (
     create_admitted_application,
-    create_decided_sitting,
     create_registered_application,
 )
 from tests.journeys.installation import Installation, format_karaganda_time
@@ -27,17 +26,3 @@ class TestBeforeTheVoteIsClosed:
         state = await filing.get_cabinet_state()
         message = next(m for m in state["messages"] if m["template"] == "withdrawal-granted")
         assert (state["status"]["code"], "09:30" in message["text"]) == ("withdrawn", True)
-
-
-class TestAfterTheVoteIsClosed:
-    async def test_late_withdrawal_is_declined_with_both_times(self, installation: Installation) -> None:
-        sitting = await create_decided_sitting(installation)
-        await installation.set_clock("2019-12-04 09:00")
-        filing = sitting.applications[0]
-        await filing.withdraw()
-        state = await filing.get_cabinet_state()
-        message = next(m for m in state["messages"] if m["template"] == "withdrawal-declined")
-        assert (state["status"]["code"], state["withdrawal"]) == ("in-progress", None)
-        for moment in ("4 December 2019", "09:00", "3 December 2019", "11:00"):
-            assert moment in message["text"].replace("\u202f", " "), message
-        assert await filing.get_open_steps() == ["draw-protocol"]

@@ -1,15 +1,12 @@
 """Applications of 2 March 2026 with the fewest steps that a dispute needs. Most have no sitting."""
 
 from decimal import Decimal
-from functools import cache
 
-from shared.procedure.editions import PublishedEdition
 from tests.journeys.complaints import NOTICE, ContestedCase
-from tests.journeys.hardship_sitting import remove_examination
 from tests.journeys.installation import Installation, Json
 from tests.journeys.successors import Chain
 from tests.support.hearing import HeardCase, prepare_heard_case
-from tests.support.law_today import HARDSHIP_ACTS, build_hardship, build_short_hardship, prepare_case
+from tests.support.law_today import HARDSHIP_ACTS, build_short_hardship, prepare_case
 
 REGISTRATION = HARDSHIP_ACTS[0]
 DECISION = {"do": "determine", "at": "2026-03-11 10:00"}
@@ -48,9 +45,3 @@ async def begin_unpaid_grant(installation: Installation, budget: int = 1_000_000
     chain = await begin_chain(installation, budget)
     await chain.play(DECISION | {"what": "living-alone", "count": "60"}, NOTICE)
     return chain
-
-
-@cache
-def build_unexamined_hardship() -> PublishedEdition:
-    """Return the procedure for the disputes that need a sitting, but no home visit or income test."""
-    return remove_examination(build_hardship("unexamined"))

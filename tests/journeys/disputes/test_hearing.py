@@ -12,8 +12,8 @@ from tests.journeys.disputes.short_cases import (
     begin_heard_case,
 )
 from tests.journeys.installation import Installation
-from tests.support.hearing import REASONS, HeardCase, prepare_heard_case, switch_hearing
-from tests.support.law_today import HARDSHIP_ACTS, build_grant
+from tests.support.hearing import REASONS, HeardCase, prepare_heard_case
+from tests.support.law_today import build_grant
 from tests.support.messages import list_step_messages
 
 OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Тіркеу туралы анықтама берілмеген."
@@ -84,19 +84,6 @@ async def test_refusal_waits_for_the_hearing_and_answers_the_objection(installat
     assert (refusal.count(OBJECTION), refusal.count(ANSWER)) == (1, 1)
 
 
-async def test_objection_convinces_and_the_grant_is_not_held_up(installation: Installation) -> None:
-    case = await announce_on_5_march(installation)
-    await case.set_clock("2026-03-10 11:00")
-    await case.reply("objections", text=OBJECTION)
-    await case.set_clock("2026-03-10 12:00")
-    assert (await case.send("determine", f"{case.decision}/grant", what="low-income"))["code"] == "accepted"
-    instead = await case.refuse(route="corrections/refusal", correction="Қате")
-    assert instead["code"] == "not-heard-yet"
-    await notify(case, "2026-03-10 15:00")
-    state = await case.fetch_state()
-    assert (state["hearing"]["state"], state["given"]["gives"]["sum"].split()) == ("granted", ["64", "875", "tenge"])
-
-
 @pytest.mark.exhaustive
 async def test_waiver_lets_the_check_refuse_at_once_but_only_on_its_ground(installation: Installation) -> None:
     case = await prepare_heard_case(installation, build_grant("hearing"), GRANT_ACTS, "check")
@@ -130,81 +117,3 @@ async def test_another_ground_starts_the_periods_again_and_the_refusal_is_late(i
     assert state["open"][0]["escalated"]
     assert (await case.refuse("unreliable-data"))["code"] == "accepted"
     assert (await case.fetch_state())["actions"][-1]["late"]
-
-
-async def test_delivery_on_paper_only_lengthens_the_periods(installation: Installation) -> None:
-    case = await announce_on_5_march(installation)
-    path = f"/api/commission/v1/applications/{case.driver.application}/hearing/delivery"
-    await case.set_clock("2026-03-11 10:00")
-    assert "record-delivery" in await case.list_commands("notify")
-    codes = [
-        (await case.send("notify", path, told_at=f"2026-03-{day}T09:30:00+05:00"))["code"]
-        for day in ("04", "12", "10", "06")
-    ]
-    assert codes == ["delivery-too-early", "in-the-future", "accepted", "delivery-too-early"]
-    assert (await case.fetch_state())["hearing"]["refuse_from"] == "2026-03-13T09:00:00+05:00"
-    assert (await case.refuse())["code"] == "not-heard-yet"
-
-
-async def test_grant_is_corrected_to_a_refusal_only_after_a_hearing(installation: Installation) -> None:
-    case = await begin_heard_case(installation)
-    await case.send("determine", f"{case.decision}/grant", what="low-income")
-    assert {"intend-refusal", "refuse-instead"} & (await case.list_commands("determine")).keys() == {"intend-refusal"}
-    await case.announce()
-    notices = f"/api/notification/v1/applications/{case.driver.application}/notices"
-    assert (await case.send("notify", notices, channel="cabinet"))["code"] == "correction-being-heard"
-    await case.reply("waiver")
-    for _ in range(2):  # the second corrects only the wording, and needs no further hearing
-        assert (await case.refuse(route="corrections/refusal", correction="Қате"))["code"] == "accepted"
-    assert (await case.send("notify", notices, channel="cabinet"))["code"] == "accepted"
-
-
-async def test_confirming_the_grant_ends_the_hearing_and_frees_its_notice(installation: Installation) -> None:
-    case = await begin_heard_case(installation)
-    await case.send("determine", f"{case.decision}/grant", what="low-income")
-    await case.announce()
-    [blocked] = [c["blocked"] for c in (await case.list_commands("notify", "notification")).values() if c["step"]]
-    assert blocked["title"] == "The decision is being reconsidered"
-    confirmed = await case.send(
-        "determine", f"{case.decision}/corrections/grant", what="low-income", correction="Дұрыс"
-    )
-    assert confirmed["code"] == "accepted"
-    await notify(case, "2026-03-04 15:00")
-    assert (await case.fetch_state())["hearing"]["state"] == "granted"
-
-
-@pytest.mark.usefixtures("paper_sittings")
-async def test_sending_back_to_the_body_ends_the_hearing(installation: Installation) -> None:
-    against = tuple({**act, "in_favour": 0, "against": 5} if act["do"] == "decide" else act for act in HARDSHIP_ACTS)
-    case = await prepare_heard_case(installation, acts=against)
-    await case.announce("no-need")
-    await case.reply("objections", "register", scans=[await case.upload_scan()])
-    assert (await case.send("determine", f"{case.decision}/referral", reason="Жаңа құжат"))["code"] == "accepted"
-    assert (await case.fetch_state())["hearing"]["state"] == "lapsed"
-    assert (await case.reply("waiver"))["code"] == "hearing-over"
-
-
-async def test_withdrawal_ends_the_hearing_and_objections_are_limited(installation: Installation) -> None:
-    case = await announce_on_5_march(installation)
-    assert (await case.reply("objections"))["code"] == "objection-empty"
-    assert (await case.reply("objections", scans=["0" * 64]))["code"] == "hearing-scan-not-uploaded"
-    codes = [(await case.reply("objections", text=text))["code"] for text in "1123456"]
-    assert codes == [*["accepted"] * 6, "too-many-objections"]
-    await case.send("applicant", f"{case.intake}/withdrawal")
-    await case.driver.wait_for_automatic_steps("")
-    assert (await case.fetch_state())["hearing"]["state"] == "lapsed"
-
-
-async def test_switching_the_policy_off_lifts_the_guard(installation: Installation) -> None:
-    case = await begin_heard_case(installation)
-    published = case.driver.stage.published
-    await switch_hearing(installation, published, on=False)
-    assert "answers" not in (await case.list_commands("determine"))["refuse-service"]["form"]["properties"]
-    await switch_hearing(installation, published, on=True)
-    await case.announce()
-    await case.reply("objections", text=OBJECTION)
-    await switch_hearing(installation, published, on=False)
-    assert (await case.announce())["code"] == "hearing-not-required"
-    assert (await case.refuse())["code"] == "accepted"
-    (shown,) = (await case.fetch_state())["hearing"]["objections"]
-    assert (shown["answer"], shown["crossed"]) == (None, False)

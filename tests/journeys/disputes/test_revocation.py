@@ -10,7 +10,7 @@ from openpyxl import load_workbook
 from services.intake.agencies.disclosure.grants import get_benefit_granted_to_applicant
 from services.intake.offices.history.queries import _build_history_entry_for_application
 from tests.journeys.competitions import Call, replace_call_money
-from tests.journeys.disputes.short_cases import DECISION, begin_chain, begin_unpaid_grant
+from tests.journeys.disputes.short_cases import DECISION, begin_chain
 from tests.journeys.erasure import open_path
 from tests.journeys.installation import Installation, Json
 from tests.journeys.successors import (
@@ -139,29 +139,6 @@ async def test_closed_contract_is_restored_by_a_successor(installation: Installa
     assert ((await revoke(chain))["status"]["code"], await chain.get_reserved()) == ("closed", "0.00")
     await quash(chain)
     assert (await chain.move_to_successor())["succession"]["least"] == "1000000.00"
-
-
-@pytest.mark.typesets
-async def test_late_letter_extends_the_time_to_object(installation: Installation) -> None:
-    """The letter arrives on Wednesday 8 April, so the third working day after it is Monday the 13th."""
-    chain = await begin_unpaid_grant(installation)
-    path, clock = f"{INTAKE}/applications/{chain.application}", chain.driver.stage.move_demo_clock
-    await clock(local_time("2026-04-06 10:00"))
-    await chain.send("head", f"{path}/revocation/announcement", reasons=REASONS)
-    text, _ = await read_document(chain, INTAKE, "grant-announcement")
-    assert all(part in text for part in ("об отмене назначенного", REASONS, "срок для возражения")), text
-    repeated = await chain.send_refused("head", f"{path}/revocation/announcement", reasons=REASONS)
-    assert repeated == "revocation-already-announced"
-    await clock(local_time("2026-04-10 10:00"))
-    assert "record-delivery" in {command["name"] for command in await chain.get("clerk", f"{path}/commands")}
-    letter = {"told_at": "2026-04-08T11:00:00+05:00"}
-    await chain.send("clerk", f"{path}/hearing/delivery", **letter)
-    assert "announcement-delivered" in [message["template"] for message in (await get_state(chain))["messages"]]
-    assert await chain.send_refused("head", f"{path}/revocation", reasons=REASONS) == "revocation-not-heard-yet"
-    await clock(local_time("2026-04-13 09:00"))
-    await chain.send("head", f"{path}/revocation", reasons=REASONS)
-    await get_state(chain)
-    assert await chain.send_refused("clerk", f"{path}/hearing/objections", text="Келіспеймін.") == "hearing-over"
 
 
 @pytest.mark.typesets

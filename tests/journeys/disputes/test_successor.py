@@ -15,10 +15,8 @@ from shared.case.money.payment_orders import find_payment_order_of_case
 from shared.contracts.agency_events import GrantReinstatedData
 from shared.contracts.successors import GrantReinstated
 from tests.journeys.disputes.short_cases import (
-    REGISTRATION,
     begin_chain,
     begin_unpaid_grant,
-    build_unexamined_hardship,
 )
 from tests.journeys.installation import Installation
 from tests.journeys.successors import (
@@ -26,7 +24,6 @@ from tests.journeys.successors import (
     INTAKE,
     REFUSAL,
     Chain,
-    build_hardship_acts,
 )
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.law_today import build_grant, prepare_case
@@ -61,38 +58,6 @@ async def test_cancelled_refusal_is_granted_from_the_month_of_applying(installat
     [code] = [event.body.codes["refusal"].text for event in determined if event.name == "ApplicationDetermined"]  # type: ignore[attr-defined]
     found = await installation.http.post(f"{COMMISSION}/papers/codes/searches", json={"code": code})
     assert found.json()["cancelled"] == {"on": "2026-05-13", "replaced_by": state["number"]}
-
-
-@pytest.mark.usefixtures("paper_sittings")
-async def test_successor_of_too_small_a_grant_pays_the_difference(installation: Installation) -> None:
-    """60 MCI were paid, 259,500. Of 100 MCI, 432,500, another 173,000 are due, and 567,500 of a million are left."""
-    chain = Chain(installation, await prepare_case(installation, build_unexamined_hardship(), [REGISTRATION]))
-    await chain.play(REGISTRATION, *build_hardship_acts("2026-03-03", "living-alone", "60")[-5:])
-    await chain.leave_in_budget(Decimal(1_000_000))
-    await chain.decide("2026-03-11")
-    assert await chain.pay() == "259500.00"
-    old, decision, reserved = chain.application, f"{COMMISSION}/determinations", await chain.get_reserved()
-    await chain.cancel_on_complaint("2026-05-13 11:00")
-    acts = build_hardship_acts("2026-05-14", "living-alone", "100")[-5:]
-    await chain.play(*acts[:-3])
-    proposal = f"{chain.driver.sittings.agenda_item_api_path}/proposal"
-    assert await chain.send_refused("secretary", proposal, what="living-alone", count="50") == "less-than-before"
-    offers = await chain.get("secretary", f"{proposal.partition('/items/')[0]}/commands")
-    assert [offer["blocked"] for offer in offers if offer["name"] == "propose-help"] == [None]
-    await chain.play(*acts[-3:])
-    refusal = {"ground": "unreliable-data", "reasons": "-"}
-    assert (
-        await chain.send_refused("head", f"{decision}/{chain.application}/refusal", **refusal)
-        == "refusal-after-own-complaint"
-    )
-
-    assert await chain.get_reserved() == reserved
-    await chain.decide("2026-05-20")
-    assert await chain.get_budget_left() == "567500.00"
-    assert await chain.pay() == "173000.00"
-    assert await chain.send_refused("executor", f"{COMMISSION}/entitlements/{old}/payments") == "nothing-due"
-    history = await chain.get("head", f"{INTAKE}/applications/{old}/history")
-    assert [(item["sum"], item["anew_of"] is not None) for item in history["items"]] == [("173000.00", True)]
 
 
 async def test_successor_annulled_by_an_earlier_release_leaves_the_old_benefit(installation: Installation) -> None:

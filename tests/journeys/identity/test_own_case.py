@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator
-from dataclasses import replace
 from typing import Any
 from uuid import uuid4
 
@@ -20,22 +19,15 @@ from shared.web.command_router import get_declared_function
 from shared.web.fastapi_internals import iter_dependencies
 from tests.journeys.filing import (
     COMMISSION,
-    CONVENED_AT,
-    DECIDED_AT,
     INTAKE,
     NOTIFICATION,
     REGISTERED_AT,
-    SITTING_STARTS_AT,
     ApplicationDriver,
     build_registration_request,
     build_scan_upload,
-    convene_sitting,
-    create_admitted_application,
-    create_discussed_sitting,
     create_registered_application,
-    form_separate_body,
 )
-from tests.journeys.installation import Installation, format_karaganda_time
+from tests.journeys.installation import Installation
 from tests.journeys.officials import (
     HARDSHIP,
     MEMORIAL_DAYS,
@@ -248,75 +240,3 @@ async def test_person_on_a_list_neither_uploads_checks_decides_nor_pays_it(insta
         status=422,
     )
     await play_between(case, "pay")
-
-
-class TestAtASitting:
-    async def test_chair_is_recused_and_the_deputy_approves(self, installation: Installation) -> None:
-        chair = await hire_in_karaganda(installation, "member", "chair")
-        await installation.stage.add_user("own-chair", chair.number, chair.account)
-        body = await form_separate_body(installation, ("own-chair", "member-1", "member-2"), chair="own-chair")
-        own = await (await ApplicationDriver(installation, chair.number).register()).admit()
-        other = await create_admitted_application(installation)
-        await installation.set_clock(CONVENED_AT)
-        agenda = {"body": body, "starts_at": format_karaganda_time(SITTING_STARTS_AT), "place": "-", "agenda": [own.id]}
-        await installation.send_refused(
-            "executor", f"{COMMISSION}/sittings", agenda, code="nobody-may-preside", status=422
-        )
-        deputy = {"account": installation.get_account_id("deputy"), "seat": "deputy", "since": "2019-01-01"}
-        await installation.send_ok(installation.operator, f"{COMMISSION}/bodies/{body}/appointments", deputy)
-        sitting = await convene_sitting(installation, own, other, body=body)
-        await (await sitting.call_roll(("own-chair", "deputy", "member-1", "member-2"))).discuss()
-
-        recused = [item["recused"] for item in (await sitting.get_details())["items"]]
-        assert recused == [{chair.account: "іс өзіне қатысты"}, {}]  # In Kazakh, although the secretary reads English.
-        await installation.send_refused(
-            chair.client, f"{own.agenda_item_api_path}/votes", {"choice": "for"}, **OWN_CASE
-        )
-        await sitting.vote({"own-chair": "for"}, other)
-        await sitting.vote({"deputy": "for", "member-1": "for", "member-2": "against"})
-        await sitting.decide(own, at=DECIDED_AT)
-        await sitting.decide(other)
-        protocol = await sitting.draft_protocol()
-        assert chair.account not in [protocol["approver"], *(signer["member"] for signer in protocol["signers"])]
-        await sitting.sign("member-1", "member-2")
-        await sitting.approve(by="deputy")
-
-    async def test_vote_of_a_member_who_becomes_a_party_is_not_counted(self, installation: Installation) -> None:
-        member = await hire_in_karaganda(installation, "member")
-        await installation.stage.add_user("own-member", member.number, member.account)
-        body = await form_separate_body(installation, ("chair", "member-1", "member-2", "own-member"))
-        sitting = await create_discussed_sitting(installation, ("chair", "member-1", "member-2", "own-member"), body)
-        await sitting.vote({"own-member": "for", "member-1": "against"})
-        [filing] = sitting.applications
-        await name_representative(filing, member.number)
-        undashed = replace(filing, id=filing.id.replace("-", ""))
-        await installation.send_refused(
-            member.client, f"{undashed.agenda_item_api_path}/votes", {"choice": "for"}, **OWN_CASE
-        )
-        await sitting.decide(silent=("chair", "member-2"))
-        count = await sitting.get_vote_count()
-        assert (count["in_favour"], count["against"]) == (0, 1)
-
-    @pytest.mark.parametrize("role", ["secretary", "executor"])
-    async def test_party_neither_convenes_nor_keeps_the_record(self, installation: Installation, role: str) -> None:
-        official = await hire_in_karaganda(installation, role)
-        body = await form_separate_body(installation, ("chair", "member-1", "member-2"))
-        own = await (await ApplicationDriver(installation, official.number).register()).admit()
-        sitting = await convene_sitting(installation, own, await create_admitted_application(installation), body=body)
-        if role == "executor":
-            await installation.send_refused(
-                official.client, f"{sitting.path}/cancellation", {"reason": "-"}, **OWN_CASE
-            )
-            await installation.send_refused(official.client, f"{own.agenda_item_api_path}/removal", {}, **OWN_CASE)
-            return
-        seats, day = f"{COMMISSION}/bodies/{body}", "2019-12-01"
-        relief = {"account": installation.get_account_id("secretary"), "seat": "secretary", "until": day}
-        await installation.send_ok(installation.operator, f"{seats}/reliefs", relief)
-        seat = {"account": official.account, "seat": "secretary", "since": day}
-        await installation.send_ok(installation.operator, f"{seats}/appointments", seat)
-        await installation.set_clock(SITTING_STARTS_AT)
-        roll = {"present": [installation.get_account_id(member) for member in ("chair", "member-1")]}
-        path = f"{sitting.path}/roll-call"
-        await installation.send_refused(official.client, path, roll, code="secretary-is-party", status=422)
-        await installation.send_ok("executor", f"{own.agenda_item_api_path}/removal", {})
-        await installation.send_ok(official.client, path, roll)

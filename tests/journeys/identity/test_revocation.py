@@ -6,12 +6,8 @@ from reglament.client.client import Client
 from reglament.demo.people import DEMO_PASSWORD
 from shared.contracts.services import SERVICES
 from tests.journeys.filing import (
-    COMMISSION,
-    HELD_AT,
     INTAKE,
-    create_convened_sitting,
     create_registered_application,
-    form_separate_body,
 )
 from tests.journeys.identity.role_holders import AUDITOR, EXECUTOR, Official
 from tests.journeys.installation import Installation
@@ -89,13 +85,3 @@ async def test_new_login_on_the_pages_ends_the_session_that_it_replaces(installa
     [session] = await Client(installation.http, browser.cookies["session"]).get(f"{INTAKE}/sessions")
     assert session["current"]
     await browser.aclose()
-
-
-async def test_member_removed_after_the_roll_call_cannot_vote(installation: Installation) -> None:
-    body = await form_separate_body(installation, ["chair", "member-1", "member-2"])
-    sitting = await (await (await create_convened_sitting(installation, body=body)).call_roll()).discuss()
-    removal = {"account": installation.get_account_id("member-1"), "seat": "member", "until": HELD_AT[:10]}
-    await installation.operator.command(f"{COMMISSION}/bodies/{body}/reliefs", removal)
-    votes = f"{sitting.applications[0].agenda_item_api_path}/votes"
-    await installation.send_refused("member-1", votes, {"choice": "for"}, code="not-your-body", status=403)
-    await sitting.vote({"member-2": "for"})

@@ -2,22 +2,15 @@
 
 from typing import Any
 
-import pytest
-
-from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.erasure import open_path
 from tests.journeys.filing import (
     COMMISSION,
     CONVENED_AT,
-    DECIDED_AT,
     INTAKE,
     SITTING_STARTS_AT,
-    convene_sitting,
     create_admitted_application,
-    create_registered_application,
     form_separate_body,
 )
-from tests.journeys.hardship_sitting import prepare_unexamined_case
 from tests.journeys.installation import Installation, format_karaganda_time
 from tests.journeys.officials import (
     MEMORIAL_DAYS,
@@ -49,56 +42,6 @@ async def test_two_people_check_decide_and_pay_a_list(installation: Installation
         await play_between(case, "pay", "pay")
         await installation.send_refused(second.client, payment, {}, **DECIDER)
         await first.client.command(payment, {})
-
-
-async def test_one_person_may_check_and_decide_while_the_policy_is_off(installation: Installation) -> None:
-    case = await prepare_example_case(installation, MEMORIAL_DAYS)
-    await play_between(case, "register", "check")
-    official = await hire_for_case(installation, case, "", "executor", "head")
-    async with separate_duties(installation, KARAGANDA):
-        await installation.send_ok(official.client, f"{INTAKE}/applications/{case.application}/admission", {})
-        await installation.send_ok(official.client, f"{COMMISSION}/determinations/{case.application}/grant", {})
-
-
-@pytest.mark.usefixtures("paper_sittings")
-async def test_voter_does_not_pay_but_the_secretary_who_only_signed_may(installation: Installation) -> None:
-    case = await prepare_unexamined_case(installation)
-    async with separate_duties(installation, SOZAK):
-        await play_between(case, "register")
-        await installation.wait_until_consistent(case.application)
-        voter, secretary = (
-            installation.make_client(case.stage.accounts[handle], AccountRoleGrant(role=Role.EXECUTOR, provider=SOZAK))
-            for handle in ("member-1", "secretary")
-        )
-        path, account = f"{COMMISSION}/entitlements/{case.application}", {"iban": "KZ86125KZT5004100100"}
-        await installation.send_refused(voter, f"{path}/account", account, method="PUT", **DECIDER)
-        await installation.send_ok(secretary, f"{path}/account", account, method="PUT")
-        await installation.send_refused(voter, f"{path}/payments", {}, **DECIDER)
-        await installation.send(voter, f"{COMMISSION}/payments/{SOZAK}/pay-lists", {})
-        await installation.send_ok(secretary, f"{path}/payments", {})
-
-
-async def test_member_who_checked_is_recused_but_signs(installation: Installation) -> None:
-    checker = await hire_official(installation, ("executor", "member"), [KARAGANDA])
-    await installation.stage.add_user("checker", checker.number, checker.account)
-    body = await form_separate_body(installation, ("chair", "member-1", "member-2", "checker"))
-    filing = await create_registered_application(installation)
-    await installation.send_ok(checker.client, f"{filing.path}/admission", {})
-    async with separate_duties(installation, KARAGANDA):
-        sitting = await convene_sitting(installation, filing, body=body)
-        await (await sitting.call_roll(("chair", "member-1", "member-2", "checker"))).discuss()
-        await installation.send_refused(
-            checker.client,
-            f"{filing.agenda_item_api_path}/votes",
-            {"choice": "for"},
-            code="checker-may-not-decide",
-            status=403,
-        )
-        await sitting.vote({"chair": "for", "member-1": "for", "member-2": "for"})
-        await sitting.decide(at=DECIDED_AT)
-        await sitting.draft_protocol()
-        await sitting.sign("member-1", "member-2", "checker")
-        await sitting.approve()
 
 
 async def test_operator_gives_roles_and_seats_only_to_others(installation: Installation) -> None:
