@@ -5,30 +5,21 @@ from typing import Any
 from uuid import UUID, uuid4
 
 from reglament.demo.environment import make_fictional_iban
-from services.intake.cases.application.publish import (
-    build_application_registered_event,
-    registration_to_integration_event,
-)
-from services.intake.disputes.successor.registration import build_successor_registration
 from shared.case.case import Case
 from shared.case.disputes.hearing import find_latest_hearing
-from shared.case.events import CaseEvent
 from shared.case.loading import load_case
-from shared.case.money.payment_details import get_payment_details
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
-from shared.contracts import intake
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.personal import Personal
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.digests import compute_person_pseudonym
-from shared.identity.roles import AccountRoleGrant, Role
 from shared.procedure.editions import PublishedEdition
 from tests.commission.district import IINS
-from tests.commission.office import EXECUTOR, FARIDA, HEAD, MEMBERS, OPERATOR, ROLES, SECRET, CommissionDriver
+from tests.commission.office import EXECUTOR, FARIDA, HEAD, MEMBERS, OPERATOR, SECRET, CommissionDriver
+from tests.commission.providers import Provider
+from tests.commission.successors import deliver_successor
 from tests.notification.cabinet_state import render_cabinet_state
-from tests.notification.case_of_today import CaseOfToday
 from tests.support.law_today import local_time
 
 Json = dict[str, Any]
@@ -45,30 +36,15 @@ class HardshipCase:
     @classmethod
     async def register(cls, office: CommissionDriver, published: PublishedEdition) -> "HardshipCase":
         """Give the edition a provider that no other test of the file uses."""
-        case = cls(office, uuid4(), published)
-        case.move_clock("2026-03-02 10:10")
-        at = office.clock.at
-        edition = intake.EditionPublished(happened_at=at, procedure=published.edition.code, edition=published.text)
-        await office.deliver_event("intake", published.digest, edition)
-        for account, role in ROLES.items():
-            if role != Role.OPERATOR:
-                office.grants[account] = (AccountRoleGrant(role=role, provider=case.provider),)
-        (await office.put(HEAD, f"/budgets/{case.provider}/2026", amount="1000000")).raise_for_status()
-        await office.vault.create_key(case.id)
-        await office.deliver_event("intake", str(case.id), case._build_registration())
-        payment = PaymentDetails(iban=Personal(person=case.id, text=make_fictional_iban(IINS[0])))
-        await office.deliver_event("intake", str(case.id), ApplicantDetailsGiven(happened_at=at, payment=payment))
-        return case
-
-    def _build_registration(self) -> intake.AnyRegistered:
-        registered = CaseOfToday(self.published).registered
-        texts = {"number": IINS[0], "name": "Айгүл Омарова", "phone": "+77015550123", "email": "aigul@example.kz"}
-        applicant = {name: Personal(person=self.id, text=text) for name, text in texts.items()}
-        identity = {"account": self.id, "person": self.id, "mark": compute_person_pseudonym(SECRET, IINS[0])}
-        citizen = {"kind": "citizen", "language": "kk", **applicant, **identity}
-        return intake.AnyRegistered.model_validate(
-            dict(registered) | {"applicant": citizen, "project": {"title": "Көмек"}}
-        )
+        provider = Provider(office, published)
+        provider.set_clock("2026-03-02 10:10")
+        provider.move_officials_here()
+        application = await provider.register(mark=compute_person_pseudonym(SECRET, IINS[0]))
+        (await office.put(HEAD, f"/budgets/{provider.code}/2026", amount="1000000")).raise_for_status()
+        payment = PaymentDetails(iban=Personal(person=application, text=make_fictional_iban(IINS[0])))
+        details = ApplicantDetailsGiven(happened_at=office.clock.at, payment=payment)
+        await office.deliver_event("intake", str(application), details)
+        return cls(office, application, published)
 
     @property
     def provider(self) -> str:
@@ -89,8 +65,7 @@ class HardshipCase:
         self.office.clock.at = local_time(moment)
 
     async def switch_policy(self, policy: str, *, on: bool = True) -> None:
-        event = intake.PolicySet(happened_at=self.office.clock.at, provider=self.provider, policy=policy, on=on)
-        await self.office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, event)
+        await self.office.switch_policy(self.provider, policy, on=on)
 
     async def form_body(self) -> None:
         self.office.body = await self.office.post_ok(
@@ -134,16 +109,7 @@ class HardshipCase:
     async def receive_successor(self, at: str) -> "HardshipCase":
         """Deliver the registration of the case that replaces this one after a complaint."""
         self.move_clock(at)
-        case, successor = await self.load(), HardshipCase(self.office, uuid4(), self.published)
-        registration = build_successor_registration(case, "SZK/2026/000002", local_time(at), after_complaint=True)
-        draft = registration_to_integration_event(registration)
-        provisional = Case(
-            "intake", str(successor.id), [CaseEvent(uuid4(), "intake", 0, "", draft)], draft, case.published
-        )
-        details = ApplicantDetailsGiven(happened_at=local_time(at), payment=get_payment_details(case))
-        for event in (build_application_registered_event(registration, provisional), details):
-            await self.office.deliver_event("intake", str(successor.id), event, case.person)
-        return successor
+        return HardshipCase(self.office, await deliver_successor(self.office, await self.load()), self.published)
 
     async def receive_objection(self) -> None:
         await self.receive_reply(ApplicantObjected, text=Personal(person=self.id, text="Мен осында тұрамын."))

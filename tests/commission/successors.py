@@ -15,7 +15,7 @@ from shared.case.money.payment_details import get_payment_details
 from shared.contracts.intake import ApplicationAdmitted
 from shared.contracts.payment_details import ApplicantDetailsGiven
 from tests.commission.district import District
-from tests.commission.office import EXECUTOR, HEAD
+from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 
 TITLE = {"title": {"kk": "Көмек", "ru": "Помощь", "en": "Help"}, "assumed": True}
 BENEFITS = [
@@ -31,16 +31,23 @@ async def load_current_case(district: District, application: UUID) -> Case:
     return await load_case(await district.office.node.begin_unit_of_work(), application)
 
 
-async def create_successor(district: District, application: UUID, seen: Case | None = None) -> UUID:
-    """Register and admit the successor of a case, now and after a complaint. `seen` is intake's stale copy of the case."""
-    office, successor, at = district.office, uuid4(), district.office.clock.at
-    case = seen or await load_current_case(district, application)
-    registration = build_successor_registration(case, f"SZK/2016/{successor.hex[:6]}", at, after_complaint=True)
+async def deliver_successor(office: CommissionDriver, case: Case) -> UUID:
+    """Deliver the registration of the case's successor, now and after a complaint."""
+    successor, at = uuid4(), office.clock.at
+    registration = build_successor_registration(case, f"SZK/{at.year}/{successor.hex[:6]}", at, after_complaint=True)
     draft = registration_to_integration_event(registration)
     provisional = Case("intake", str(successor), [CaseEvent(uuid4(), "intake", 0, "", draft)], draft, case.published)
     registered = build_application_registered_event(registration, provisional)
     for event in (registered, ApplicantDetailsGiven(happened_at=at, payment=get_payment_details(case))):
         await office.deliver_event("intake", str(successor), event, case.person)
+    return successor
+
+
+async def create_successor(district: District, application: UUID, seen: Case | None = None) -> UUID:
+    """Register and admit the successor of a case. `seen` is intake's stale copy of the case."""
+    office, at = district.office, district.office.clock.at
+    case = seen or await load_current_case(district, application)
+    successor = await deliver_successor(office, case)
     step = (await load_current_case(district, successor)).build_step_completion_data("check", outcome="admitted", at=at)
     await office.deliver_event("intake", str(successor), ApplicationAdmitted(happened_at=at, step=step), case.person)
     return successor

@@ -2,9 +2,8 @@
 
 import json
 
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts.canonical import canonical
-from shared.contracts.intake import ApplicationAdmitted, PolicySet
+from shared.contracts.intake import ApplicationAdmitted
 from shared.procedure.editions import parse_edition
 from tests.commission.hardship_cases import HardshipCase
 from tests.commission.lists import CHECKED_AT, PeopleList, set_budget
@@ -20,8 +19,7 @@ async def test_one_person_may_check_and_decide_while_the_policy_is_off(shared_of
     listed = await PeopleList.register(office, "district", "Айгүл")
     await listed.deliver_proposal()
     await listed.deliver_people()
-    policy = PolicySet(happened_at=CHECKED_AT, provider=PROVIDER, policy="separate-duties", on=True)
-    await office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, policy)
+    await office.switch_policy(PROVIDER, "separate-duties")
     case = await office.load_case(listed.application, "intake")
     step = case.build_step_completion_data("check", outcome="admitted", at=CHECKED_AT)
     admission = ApplicationAdmitted(happened_at=CHECKED_AT, step=step, people=1)

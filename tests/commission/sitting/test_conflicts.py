@@ -4,7 +4,6 @@ from uuid import uuid4
 
 import pytest
 
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts import intake
 from shared.contracts.personal import Personal
 from shared.identity.roles import AccountRoleGrant, Role
@@ -23,6 +22,7 @@ from tests.commission.office import (
     STARTS_AT,
     build_registration,
 )
+from tests.support.service_driver import get_refusal
 
 
 async def admit_application_of(office, account):
@@ -49,8 +49,7 @@ async def vote(office, item, choices):
 
 
 async def send_refused(office, sender, path, **body):
-    response = await office.post(sender, path, **body)
-    return response.status_code, response.json().get("code")
+    return get_refusal(await office.post(sender, path, **body))
 
 
 async def draft_protocol(office, sitting):
@@ -136,10 +135,9 @@ async def test_member_removed_after_the_roll_call_cannot_vote(office):
 
 @pytest.fixture
 async def separate_duties(office):
-    policy = intake.PolicySet(happened_at=office.clock.at, provider=PROVIDER, policy="separate-duties", on=True)
-    await office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, policy)
+    await office.switch_policy(PROVIDER, "separate-duties")
     yield
-    await office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, policy.model_copy(update={"on": False}))
+    await office.switch_policy(PROVIDER, "separate-duties", on=False)
 
 
 @pytest.mark.usefixtures("separate_duties")

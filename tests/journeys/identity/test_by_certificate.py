@@ -48,7 +48,7 @@ async def prepare_example_case(installation: Installation, code: str, name: str)
 async def test_portal_case_matches_its_example_case_and_its_result_is_signed(
     installation: Installation, code: str, name: str
 ) -> None:
-    """In `make test`, `test_sensitive_data.py` checks one of these cases before it erases the applicant."""
+    """In CI, `test_sensitive_data.py` checks one of these cases before it erases the applicant."""
     case = await prepare_example_case(installation, code, name)
     await play_and_compare(case.stage.published, case.example_case, case)
     await assert_portal_case_is_signed(case, name)

@@ -282,7 +282,7 @@ async def assert_erasure_leaves_nothing(
 async def test_citizens_case_signed_by_certificate_opens_after_erasure(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """This is also the portal case whose result and signatures `make test` checks."""
+    """This is also the portal case whose result and signatures CI checks."""
     require_certificates(installation, monkeypatch)
     case, secrets = await prepare_citizens_case(installation, INNOVATION_PROCEDURE, "portal-granted", monkeypatch)
     since = await read_last_positions(installation)
