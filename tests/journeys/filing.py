@@ -199,11 +199,6 @@ class SittingDriver:
             "secretary", f"{(filing or self.applications[0]).agenda_item_api_path}/decision", request
         )
 
-    async def get_vote_count(self) -> Json:
-        """Return the vote count of the first agenda item."""
-        details: Json = (await self.get_details())["items"][0]["count"]
-        return details
-
     async def draft_protocol(self, at: str = DRAFTED_AT) -> Json:
         """Draft the protocol, record at once why the absent members do not sign, and return the protocol."""
         await self.installation.set_clock(at)

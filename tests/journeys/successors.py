@@ -9,18 +9,11 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import ScriptedCaseAction
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation, Json
-from tests.support.law_today import HARDSHIP_ACTS, local_time
+from tests.support.law_today import local_time
 
 INTAKE = "/api/intake/v1"
 COMMISSION = "/api/commission/v1"
 REFUSAL = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "unreliable-data"}
-
-
-def build_hardship_acts(day: str, what: str, count: str | None = None) -> list[dict[str, Any]]:
-    """Return the acts from registration to the head's decision, without either, all on one day."""
-    acts = [act | {"at": f"{day} 09:{place + 1}0"} for place, act in enumerate(HARDSHIP_ACTS[1:5])]
-    convene, sit, *rest = (act | {"at": f"{day} 11:{place}0"} for place, act in enumerate(HARDSHIP_ACTS[5:]))
-    return [*acts, convene | {"sitting": sit["at"]}, sit | {"what": what, "count": count}, *rest]
 
 
 @dataclass

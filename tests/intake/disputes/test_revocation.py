@@ -46,6 +46,8 @@ async def test_late_letter_extends_the_time_to_object(case):
     assert "announcement-delivered" in [message["template"] for message in (await case.read_cabinet())["messages"]]
     assert await send_refused(case.head, f"{case.path}/revocation", REASONS) == (409, "revocation-not-heard-yet")
     case.move_clock("2026-04-13 09:00")
+    offers = {command["name"] for command in await case.clerk.get(f"{case.path}/commands")}
+    assert offers & {"record-objection", "record-waiver"} == {"record-objection"}
     await case.head.command(f"{case.path}/revocation", REASONS)
     objection = {"text": "Келіспеймін."}
     assert await send_refused(case.clerk, f"{case.path}/hearing/objections", objection) == (409, "hearing-over")
