@@ -58,6 +58,9 @@ async def test_site_commissions_act_keeps_its_members_through_a_correction(
     inspector, path = household.inspector, f"{household.path}/reports"
     assert (await expertise.post(inspector, path, **SITE_REPORT, members="1.\n")).status_code == 422
     await expertise.post_ok(inspector, path, **SITE_REPORT, members=f"1) {MEMBERS[0]}\r\n\r\n– {MEMBERS[1]}")
+    offers = await expertise.get_json(inspector, f"{household.path}/commands")
+    [form] = [offer["form"] for offer in offers if offer["name"] == "correct-report"]
+    assert "members" in form["properties"]
     await expertise.post_ok(inspector, f"{path}/corrections", **SITE_REPORT, reason="Қате жазылған.")
     [act] = await read_first_pages(household, "report")
     assert f"Члены участковой комиссии 1. {MEMBERS[0]} 2. {MEMBERS[1]}" in act
