@@ -8,8 +8,7 @@ from shared.procedure.editions import parse_edition
 from tests.commission.hardship_cases import HardshipCase
 from tests.commission.lists import CHECKED_AT, PeopleList, set_budget
 from tests.commission.office import BOLAT, EXECUTOR, FARIDA, HEAD, PROVIDER
-from tests.journeys.hardship_sitting import remove_examination
-from tests.support.law_today import build_hardship
+from tests.support.law_today import build_hardship, remove_examination
 
 
 async def test_one_person_may_check_and_decide_while_the_policy_is_off(shared_office):

@@ -1,6 +1,5 @@
 """A test driver for a sitting of Sozak's special commission on 2 December 2015, with many cases on its agenda."""
 
-import json
 from dataclasses import dataclass, replace
 from functools import cache
 from itertools import product
@@ -9,12 +8,11 @@ from typing import Any
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
-from shared.contracts.canonical import canonical
-from shared.procedure.editions import PublishedEdition, load_all_editions, parse_edition
+from shared.procedure.editions import PublishedEdition, load_all_editions
 from tests.journeys.filing import COMMISSION
 from tests.journeys.installation import Installation, Json
 from tests.journeys.officials import HARDSHIP, prepare_example_case
-from tests.support.law_today import prepare_case
+from tests.support.law_today import prepare_case, remove_examination
 
 HELD_AT = "2015-12-02 10:00"
 UNEXAMINED_ACTS = (
@@ -33,19 +31,6 @@ APPLICANT_NAMES = [
         ("Айгерім", "Сәуле", "Анна", "Гүлнар", "Дина"), ("Омарова", "Ибраева", "Морозова", "Бекова", "Ахметова", "Ким")
     )
 ]
-
-
-def remove_examination(published: PublishedEdition) -> PublishedEdition:
-    """Return a hardship procedure whose commission sits right after the registration, without home visit or income test."""
-    edition = json.loads(published.text)
-    procedure = edition["procedure"]
-    register, *_, sitting, decision, notice = procedure["actions"]
-    del register["steps"][0]["office"], decision["other_terms"], procedure["means"], procedure["contradictions"]
-    sitting["steps"][0]["after"] = ["register"]
-    sitting |= {"term": decision["term"], "from": decision["from"]}
-    procedure |= {"code": "unexamined-hardship", "actions": [register, sitting, decision, notice]}
-    procedure["refusal_grounds"] = [ground for ground in procedure["refusal_grounds"] if "shown_by" not in ground]
-    return parse_edition(canonical(edition))
 
 
 @cache

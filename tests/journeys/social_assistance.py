@@ -6,7 +6,7 @@ from functools import cache
 from typing import Any
 
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.examples.format import ExampleCase, parse_local_time
+from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import PublishedEdition, load_all_editions, parse_edition
@@ -20,21 +20,13 @@ SHORT_PROCEDURE = "sozak-2015/short-hardship"
 MEMORIAL_DAYS_PROCEDURE = "sozak-2015/memorial-days"
 
 
-async def prepare_hardship_case(
-    installation: Installation, what: str | None = None, count: str | None = None
-) -> ExampleCaseDriver:
-    """Return a driver for the example case `granted`, optionally proposing the benefit `what` instead of the original
-    one.
-    """
+async def prepare_hardship_case(installation: Installation) -> ExampleCaseDriver:
+    """Return a driver for the example case `granted`."""
     published, example_case = load_example_case(HARDSHIP_PROCEDURE, "granted")
-    acts = [
-        act.model_copy(update={"what": what, "count": count} if what and act.do == "sit" else {})
-        for act in example_case.acts
-    ]
     stage = await installation.get_stage(
         HARDSHIP_PROCEDURE, parse_local_time(example_case.acts[0].at, published.edition.act.zone)
     )
-    return ExampleCaseDriver(stage, ExampleCase(**{**dict(example_case), "acts": tuple(acts)}))
+    return ExampleCaseDriver(stage, example_case)
 
 
 async def prepare_short_case(

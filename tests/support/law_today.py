@@ -84,6 +84,19 @@ def shorten_hardship(procedure: dict[str, Any]) -> None:
     procedure["refusal_grounds"] = [ground for ground in procedure["refusal_grounds"] if "shown_by" not in ground]
 
 
+def remove_examination(published: PublishedEdition) -> PublishedEdition:
+    """Return a hardship procedure whose commission sits right after the registration, without home visit or income test."""
+    edition = json.loads(published.text)
+    procedure = edition["procedure"]
+    register, *_, sitting, decision, notice = procedure["actions"]
+    del register["steps"][0]["office"], decision["other_terms"], procedure["means"], procedure["contradictions"]
+    sitting["steps"][0]["after"] = ["register"]
+    sitting |= {"term": decision["term"], "from": decision["from"]}
+    procedure |= {"code": "unexamined-hardship", "actions": [register, sitting, decision, notice]}
+    procedure["refusal_grounds"] = [ground for ground in procedure["refusal_grounds"] if "shown_by" not in ground]
+    return parse_edition(canonical(edition))
+
+
 @cache
 def build_grant(name: str = "today", procedure: str = "new-business-ideas") -> PublishedEdition:
     """Return Karaganda's grant as `karaganda-NAME/PROCEDURE`, of the provider `karaganda-NAME`."""

@@ -270,6 +270,17 @@ async def test_indexation_grants_no_month_that_was_left_out(
     assert [change.is_indexation for change in list_recalculations(await load_current_case(district, first))] == [False]
 
 
+async def test_reduction_of_a_paid_month_is_owed(district: District) -> None:
+    application = await apply(district, rate="900")
+    assert await grant(district, application, "uneven") is None
+    district.set_date(6, 20)
+    assert await district.issue_pay_list() == [(0, "1200.00")]
+    assert await recalculate(district, application, "2016-06-01", rate="0") is None
+    assert await district.get_reserved_and_owed() == ("1200.00", "300.00")
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{application}/returns", sum="300")
+    await require_journal_to_agree(district)
+
+
 async def test_recalculation_moves_a_value_from_its_month_on(district: District) -> None:
     first, second = await apply(district, 0, "A", "B"), await apply(district, 1, "C")
     assert [await grant(district, one, "upkeep") for one in (first, second)] == [None, None]

@@ -41,16 +41,6 @@ def test_voluntary_return_does_not_claim_its_payment_back() -> None:
     assert not chain.newest.is_payment_claimed_back(1)
 
 
-def test_reduction_of_a_paid_month_is_owed() -> None:
-    chain = Chain(grant_calculated([900, 0, 300, 300]))
-    chain.set_date(6, 20)
-    assert chain.pay() == 1200
-    chain.set_rate(0, month=6)
-    assert chain.get_reserved_and_owed() == (1200, 300)
-    chain.repay(300)
-    assert chain.read_totals() == {"committed": 1200, "sent": 1200, "repaid": 300}
-
-
 def test_withheld_sum_is_refunded_with_its_debt() -> None:
     chain = pay_first(grant_quarter())
     chain.set_rate(550)

@@ -2,8 +2,7 @@
 
 from tests.commission.hardship_cases import HardshipCase
 from tests.commission.office import EXECUTOR, FARIDA, HEAD
-from tests.journeys.hardship_sitting import remove_examination
-from tests.support.law_today import build_hardship
+from tests.support.law_today import build_hardship, remove_examination
 
 
 async def pay(case):

@@ -13,8 +13,7 @@ from shared.contracts.intake import Representative, RepresentativeNamed
 from shared.contracts.personal import Personal
 from tests.commission.hardship_cases import HardshipCase
 from tests.commission.office import CLERK, HEAD
-from tests.journeys.hardship_sitting import remove_examination
-from tests.support.law_today import build_hardship, build_short_hardship
+from tests.support.law_today import build_hardship, build_short_hardship, remove_examination
 
 REFUSAL = {"ground": "not-resident", "reasons": "Сіз басқа ауданда тіркелгенсіз."}
 

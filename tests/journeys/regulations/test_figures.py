@@ -4,9 +4,8 @@ import pytest
 
 from services.intake.offices.register.projections import REGISTER_PROJECTION
 from shared.kernel.projections.projection import Projector
-from tests.journeys.hardship_sitting import remove_examination
 from tests.journeys.installation import Installation
-from tests.support.law_today import HARDSHIP_ACTS, build_hardship, prepare_case
+from tests.support.law_today import HARDSHIP_ACTS, build_hardship, prepare_case, remove_examination
 
 GRANT = ({"do": "determine", "at": "2026-03-11 10:00"}, {"do": "notify", "at": "2026-03-12 10:00"})
 
