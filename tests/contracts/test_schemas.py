@@ -3,7 +3,6 @@
 import copy
 import json
 from collections.abc import Callable
-from pathlib import Path
 
 import pytest
 from jsonschema.exceptions import ValidationError
@@ -15,7 +14,6 @@ from tests.contracts.compatibility import Schema, is_backward_compatible, is_for
 from tests.contracts.examples import load_example, validate
 
 Mutation = Callable[[Schema], object]
-GENERATED_FILES = generate_schema_files()
 
 
 def load_committed_schema(event: type[PublicFact]) -> Schema:
@@ -37,9 +35,9 @@ class _PassThroughKeys:
         return self.seen[text]
 
 
-@pytest.mark.parametrize("path", GENERATED_FILES, ids=lambda p: p.name)
-def test_committed_file_matches_the_generated_one(path: Path) -> None:
-    assert path.read_text() == GENERATED_FILES[path], "run `python -m reglament.published` and look at the difference"
+def test_committed_files_match_the_generated_ones() -> None:
+    outdated = [path.name for path, text in generate_schema_files().items() if path.read_text() != text]
+    assert not outdated, "run `python -m reglament.published` and look at the difference"
 
 
 def test_schema_and_example_files_match_the_events_exactly() -> None:

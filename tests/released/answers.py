@@ -79,6 +79,21 @@ def _reduce_field(field: dict[str, Any]) -> dict[str, Any]:
     return presets | ({"choices": dict.fromkeys(map(str, choices), True)} if choices else {})
 
 
+def add_absent_marks(path: str, content: Any, marks: Collection[str]) -> Any:
+    """Return an order as it was recorded: with null for each mark that a line lacks, so that gaining one is a change."""
+    if not (marks and "/orders/" in path and "items" in content):
+        return content
+    return content | {"items": [dict.fromkeys(marks) | line for line in content["items"]]}
+
+
+def remove_absent_marks(path: str, content: Any, marks: Collection[str]) -> Any:
+    """Return a recorded order as the release sent it."""
+    if not (marks and "/orders/" in path and "items" in content):
+        return content
+    absent = [(mark, None) for mark in marks]
+    return content | {"items": [dict(item for item in line.items() if item not in absent) for line in content["items"]]}
+
+
 def _name_rows(rows: list[Any], excluded: list[Any]) -> str:
     excluded_names = list(map(_name_row, excluded))
     return _abbreviate([name for name in map(_name_row, rows) if name not in excluded_names])

@@ -27,7 +27,7 @@ from tests.access.scenes import IBAN
 from tests.architecture.sources import ROOT
 from tests.faults.process import SystemProcess
 from tests.intake.agencies.feed.reading import KARAGANDA, read_to_the_end
-from tests.released.answers import UNCOMPARED_MEDIA_TYPES, find_differences, reduce_commands
+from tests.released.answers import UNCOMPARED_MEDIA_TYPES, add_absent_marks, find_differences, reduce_commands
 from tests.released.backups import restore_release
 from tests.released.corrections import assert_only_corrections_differ
 from tests.released.releases import RELEASES, optional_list
@@ -68,6 +68,7 @@ class RestoredInstallation:
         logins_file = release / "logins.json"
         self.logins = json.loads(logins_file.read_text()) if logins_file.exists() else {}
         self.command_names = optional_list(release / "commands.json")
+        self.line_marks = optional_list(release / "line_marks.json")
 
     async def client_for(self, person_name: str) -> Client:
         if person_name not in self.people:
@@ -115,7 +116,7 @@ class RestoredInstallation:
         content = responses[-1].json() if "json" in kind else responses[-1].text
         if self.command_names and path.endswith("/commands") and responses[-1].is_success:
             content = reduce_commands(content, self.command_names)
-        return [responses[-1].status_code, kind, content]
+        return [responses[-1].status_code, kind, add_absent_marks(path, content, self.line_marks)]
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")

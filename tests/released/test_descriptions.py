@@ -15,12 +15,12 @@ from reglament.published import ASYNCAPI_FILE, generate_schema_files
 from shared.contracts.agency_events_asyncapi import AGENCY_ASYNCAPI_FILE
 from shared.contracts.schema_names import PINNED_NAMES
 from shared.texts.bundled_yaml import load_bundled_yaml
+from tests.released.answers import remove_absent_marks
 from tests.released.breaking_changes import SchemaComparison, SchemaDocument, compare_json_schema, compare_openapi
 from tests.released.corrections import assert_only_corrections_differ
-from tests.released.releases import RELEASES, RELEASES_WITHOUT_OPEN_LISTS, file_id, released_files
+from tests.released.releases import RELEASES, RELEASES_WITHOUT_OPEN_LISTS, file_id, optional_list, released_files
 from tests.support.api_description import ApiDescription, ReceivedResponse, find_api, get_openapi_documents
 
-CURRENT_SCHEMA_PATHS = {path.name: path for path in generate_schema_files()}
 LOST_BEFORE_PINNING = {
     "d7efafa": {
         *("Call", "FactShown", "Opening", "Page_Opening_", "PaperShown"),
@@ -89,10 +89,15 @@ def find_api_changes(release: Path) -> Iterator[str]:
         yield from (f"{path.stem} {change}" for change in found)
 
 
+@cache
+def generate_schemas_by_name() -> dict[str, str]:
+    return {path.name: text for path, text in generate_schema_files().items()}
+
+
 def find_schema_changes(release: Path) -> Iterator[str]:
     """Yield why today's code could not read released events or regulations, or a released consumer today's events."""
     for path in sorted(release.glob("schemas/*.json")):
-        was, now = json.loads(path.read_text()), json.loads(CURRENT_SCHEMA_PATHS[path.name].read_text())
+        was, now = json.loads(path.read_text()), json.loads(generate_schemas_by_name()[path.name])
         found = compare_json_schema(was, now, is_input=True)
         if path.match("*.v*.json"):
             may_open_lists = release.name in RELEASES_WITHOUT_OPEN_LISTS
@@ -147,10 +152,12 @@ def test_descriptions_have_no_breaking_changes(release: Path, asyncapi_documents
 def test_recorded_responses_fit_the_current_descriptions(release: Path) -> None:
     """The release returned these responses, so the descriptions must allow them. Later fields may be missing."""
     violations = []
+    marks = optional_list(release / "line_marks.json")
     for line in gzip.decompress((release / "answers.jsonl.gz").read_bytes()).splitlines():
         _, url, _, status, media_type, content = json.loads(line)
         path = url.partition("?")[0]
         if api := find_api(path):
+            content = remove_absent_marks(path, content, marks)
             # A time that depends on the running clock is recorded as "(any)".
             body = json.dumps(content).replace('"(any)"', '"2026-05-20T00:00:00Z"')
             response = ReceivedResponse("GET", path, status, media_type, body)
