@@ -3,7 +3,7 @@ IS_SUPPORTED_PYTHON := -c 'import pip, sys; sys.exit(not (3, 11) <= sys.version_
 VENV := .venv
 BIN := $(VENV)/bin
 PIP := $(BIN)/pip --disable-pip-version-check --quiet
-TEST_WORKERS := auto
+TEST_WORKERS ?= auto
 PYTEST_PARALLEL = $(BIN)/pytest -n $(TEST_WORKERS) --no-loadscope-reorder $(ARGS)
 
 .DEFAULT_GOAL := help
@@ -65,10 +65,10 @@ test: lint ## run lint, types, the tests of every package and service, and whole
 	@$(MAKE) --no-print-directory --jobs 2 types package-tests
 
 package-tests: $(VENV)/.installed-test
-	@$(PYTEST_PARALLEL) --suite packages
+	@$(PYTEST_PARALLEL) --suite packages -o cache_dir=build/pytest-packages
 
 test-system: browser ## run the tests of installations, Kafka, the simulation and the browser (ARGS=--last-failed)
-	@$(PYTEST_PARALLEL) --suite system
+	@$(PYTEST_PARALLEL) --suite system -o cache_dir=build/pytest-system
 
 test-all: EXHAUSTIVE := --exhaustive
 test-all: prometheus browser lint types ## run `make test` and `make test-system` with the exhaustive variations

@@ -1,5 +1,6 @@
 """Pytest plugin that selects tests by their markers and their suite. `pyproject.toml` describes each marker."""
 
+import asyncio
 import os
 import subprocess
 from collections.abc import Generator, Sequence
@@ -19,7 +20,7 @@ SERVER_PROGRAMS = {"initdb", "postgres", "java", "mvn", "docker", "node", "prome
 SERVER_COMMANDS = {"run", "demo", "stack", "serve", "restore"}
 """Subcommands of `reglament` that start a server."""
 SYSTEM_FIXTURES = {"kafka", "browser"}
-SYSTEM_PROGRAMS = {"java", "mvn", "docker", "git", "ps", "ip", "nft", "localedef"}
+SYSTEM_PROGRAMS = {"java", "mvn", "docker", "git", "ps", "ip", "nft", "localedef", "npm", "prometheus", "apt-get"}
 """`make test` must pass on a machine without these."""
 
 _running_test: pytest.Item | None = None
@@ -39,20 +40,37 @@ def exhaustive(pytestconfig: pytest.Config) -> bool:
 def pytest_configure() -> None:
     """Check each process that a test starts. An audit hook would do too, but slows all tests down."""
     start_process = subprocess.Popen.__init__
+    start_async_process = asyncio.create_subprocess_exec
 
     def check_and_start(process: subprocess.Popen[Any], args: Any, *more: Any, **options: Any) -> None:
         fail_on_forbidden_start([args] if isinstance(args, str | Path) else args)
         start_process(process, args, *more, **options)
 
+    async def check_and_start_async(*command: Any, **options: Any) -> asyncio.subprocess.Process:
+        fail_on_forbidden_start(command)
+        return await start_async_process(*command, **options)
+
     subprocess.Popen.__init__ = check_and_start
+    asyncio.create_subprocess_exec = check_and_start_async  # uvloop does not use `Popen`.
+
+
+def pytest_sessionstart(session: pytest.Session) -> None:
+    """Refuse a named file of the other suite. It would be left out, and the run would still pass."""
+    for name in session.config.args:
+        if _is_file_of_other_suite(Path(name.partition("::")[0]).absolute(), session.config):
+            raise pytest.UsageError(f"{name} belongs to the other suite. Run it with `make test-area`.")
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
     """Skip the files that have no test of the suite, because every worker would import them."""
+    return _is_file_of_other_suite(collection_path, config) or None
+
+
+def _is_file_of_other_suite(path: Path, config: pytest.Config) -> bool:
     suite = config.getoption("suite")
-    path = collection_path.relative_to(config.rootpath).as_posix()
-    is_foreign = suite and collection_path.match("test_*.py") and not may_have_tests(path, suite)
-    return True if is_foreign else None
+    if not (suite and path.match("test_*.py") and path.is_relative_to(config.rootpath)):
+        return False
+    return not may_have_tests(path.relative_to(config.rootpath).as_posix(), suite)
 
 
 @pytest.hookimpl(wrapper=True)

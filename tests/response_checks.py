@@ -14,9 +14,10 @@ from websockets.asyncio.client import ClientConnection
 
 from shared.web.problem import PROBLEM_MEDIA_TYPE
 from tests.support.api_description import ReceivedResponse, find_api, get_description
-from tests.support.direct_transport import SERVED_EXTENSION
 
 MAX_REPORTED_VIOLATIONS = 20
+SERVED_EXTENSION = "is_from_installation"
+"""Marks an installation's response that came without a socket, as those of a test's stand-in for a service do."""
 
 
 class ResponseLog:

@@ -21,8 +21,8 @@ FOLDERS_THAT_SHARE = {
     "tests/browser/identity",
     "tests/browser/offices",
     "tests/browser/sittings",
+    "tests/journeys/agencies",
     "tests/journeys/generated",
-    "tests/journeys/offices",
     "tests/journeys/sittings",
 }
 """These small folders use their parent's installation, because starting one takes as long as several tests."""
@@ -72,8 +72,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 def order_by_group(items: list[pytest.Item]) -> list[pytest.Item]:
     """Keep each group's tests together, so that its installation starts once.
 
-    Tests without a server come first, so that a plain mistake shows at once. The longest groups follow, so that the
-    workers finish together.
+    Tests that start no server or shared program come first, so that a plain mistake shows at once. The longest groups
+    follow, so that the workers finish together.
     """
     groups: dict[str, list[pytest.Item]] = defaultdict(list)
     for item in items:

@@ -90,6 +90,7 @@ class TestContractDocument:
         assert "Настоящий договор заключили" in pdf_text
         assert pdf_text.count("Финансовое агентство") >= 2
 
+    @pytest.mark.typesets
     async def test_applicant_can_print_only_their_own_contract(self, office: CommissionDriver, granted: UUID) -> None:
         other = await office.create_registered_application()
         path = f"/contracts/{granted}/paper"

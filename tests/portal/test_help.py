@@ -56,7 +56,7 @@ def find_targets(html: str) -> list[str]:
 
 
 @pytest.fixture
-async def browser() -> AsyncIterator[httpx.AsyncClient]:
+async def reader() -> AsyncIterator[httpx.AsyncClient]:
     """A visitor of a portal whose API is down."""
     api = httpx.AsyncClient(transport=httpx.MockTransport(refuse_connection), base_url="http://interface")
     async with api, portal_browser(api) as client:
@@ -83,9 +83,9 @@ def test_every_guide_says_that_a_model_wrote_it(language: str, words: str) -> No
 
 
 @pytest.mark.parametrize("language", GUIDE_LANGUAGES)
-async def test_links_lead_to_sections_and_pictures_are_those_of_the_script(browser, language: str) -> None:
+async def test_links_lead_to_sections_and_pictures_are_those_of_the_script(reader, language: str) -> None:
     base = f"/help/{language}/"
-    pages = {base + name: (await browser.get(base + name)).text for name in GUIDE_NAMES}
+    pages = {base + name: (await reader.get(base + name)).text for name in GUIDE_NAMES}
     anchors = {
         f"{path}#{anchor}" for path, html in pages.items() for anchor in re.findall(r'<section id="(.+?)"', html)
     }
@@ -96,7 +96,7 @@ async def test_links_lead_to_sections_and_pictures_are_those_of_the_script(brows
     assert targets - anchors == {base + picture for picture in pictures}
     assert {file.name for file in (GUIDES_DIR / language).glob("*.webp")} == pictures
     for picture in pictures:
-        assert (await browser.get(base + picture)).content[8:12] == b"WEBP"
+        assert (await reader.get(base + picture)).content[8:12] == b"WEBP"
 
 
 @pytest.mark.parametrize(
@@ -123,23 +123,23 @@ def test_section_depends_on_the_page_and_the_role(path: str, roles: list[str], s
 
 
 @pytest.mark.parametrize(("language", "offered"), [("kk", ["kk"]), ("ru", ["ru"]), ("en", ["kk", "ru"])])
-async def test_reader_is_offered_their_language_or_else_both(browser, language: str, offered: list[str]) -> None:
-    page, index = [(await browser.get(path, params={"lang": language})).text for path in ("/cabinet", "/help")]
+async def test_reader_is_offered_their_language_or_else_both(reader, language: str, offered: list[str]) -> None:
+    page, index = [(await reader.get(path, params={"lang": language})).text for path in ("/cabinet", "/help")]
     assert re.findall(r'href="/help/(\w+)/applicant#log-in"', page) == offered
     assert re.findall(r'href="/help/(\w+)/clerk"', index) == offered
     assert ("in Kazakh and Russian only" in index) == (language == "en")
 
 
-async def test_language_switch_opens_the_other_version(browser) -> None:
-    assert (await browser.get("/help/ru/head?lang=kk")).headers["location"] == "/help/kk/head"
-    assert "in Kazakh and Russian only" in (await browser.get("/help/ru/head?lang=en")).text
+async def test_language_switch_opens_the_other_version(reader) -> None:
+    assert (await reader.get("/help/ru/head?lang=kk")).headers["location"] == "/help/kk/head"
+    assert "in Kazakh and Russian only" in (await reader.get("/help/ru/head?lang=en")).text
 
 
 @pytest.mark.parametrize("path", ["en/head", "ru/nobody", "ru/head.md", "ru/nothing.webp", "%2E%2E/overview.webp"])
-async def test_unknown_guide_or_picture_is_not_found(browser, path: str) -> None:
-    assert (await browser.get(f"/help/{path}")).status_code == 404
+async def test_unknown_guide_or_picture_is_not_found(reader, path: str) -> None:
+    assert (await reader.get(f"/help/{path}")).status_code == 404
 
 
 @pytest.mark.parametrize("path", ["/help/", "/help/ru", "/help/ru/"])
-async def test_shortened_url_leads_to_the_list_of_guides(browser, path: str) -> None:
-    assert (await browser.get(path)).headers["location"] == "/help"
+async def test_shortened_url_leads_to_the_list_of_guides(reader, path: str) -> None:
+    assert (await reader.get(path)).headers["location"] == "/help"

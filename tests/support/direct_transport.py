@@ -8,9 +8,7 @@ from starlette.types import ASGIApp
 from uvicorn.middleware.proxy_headers import ProxyHeadersMiddleware
 
 from shared.web.security_headers import SecurityHeadersMiddleware
-
-SERVED_EXTENSION = "is_from_installation"
-"""Marks the responses, because a test's stand-in for a service uses no socket either."""
+from tests.response_checks import SERVED_EXTENSION
 
 
 class DirectTransport(httpx.ASGITransport):

@@ -140,6 +140,14 @@ class TestStops:
         assert await district.get_reserved_and_owed() == ("1000.00", "1000.00")
         assert await stop(district, chain[1 - entered_on], "unreliable-data", "2016-04-10") == "stopped-already"
 
+    async def test_stop_entered_on_the_cancelled_case_judges_the_whole_paid_sum(self, district: District) -> None:
+        old, _ = await create_half_paid_chain(district)
+        await district.issue_pay_list()
+        district.set_date(6, 20)
+        assert await stop(district, old, "unreliable-data", "2016-06-01") == "nothing-to-stop"
+        assert await stop(district, old, "moved-away", "2016-04-25") is None
+        assert await district.get_reserved_and_owed() == ("1500.00", "500.00")
+
     @pytest.mark.parametrize(
         ("ground", "stated", "owed"),
         [

@@ -34,6 +34,7 @@ class TestReceiptDocument:
         code = (await counter.get(f"/applications/{application}/receipt")).json()["code"]
         assert code in pdf_text
 
+    @pytest.mark.typesets
     async def test_receipt_is_signed_with_the_installations_public_key(self, counter: IntakeClient) -> None:
         response = await counter.get(f"/applications/{await counter.register_application()}/receipt/paper")
         key = (await counter.client.get(f"{PREFIX}/papers/key")).json()["key"]
@@ -42,6 +43,7 @@ class TestReceiptDocument:
     @pytest.mark.parametrize(
         ("header", "expected"), [(b"%PDF-1.7", "genuine"), (b"%PDF-1.6", "changed"), (b"", "changed")]
     )
+    @pytest.mark.typesets
     async def test_check_tells_a_genuine_receipt_from_an_altered_one(
         self, counter: IntakeClient, header: bytes, expected: str
     ) -> None:
@@ -95,6 +97,7 @@ class TestReceiptDocument:
         assert "https://grants.example.kz/cabinet" in pdf_text
         assert "https://grants.example.kz/papers" in pdf_text
 
+    @pytest.mark.typesets
     async def test_receipt_pdf_is_identical_on_each_request(self, counter: IntakeClient) -> None:
         path = f"/applications/{await counter.register_application()}/receipt/paper"
         assert (await counter.get(path)).content == (await counter.get(path)).content

@@ -32,6 +32,7 @@ async def play_scenes(installation: Installation, observe: RequestObserver, exha
 
 
 @pytest.mark.timeout(1800)
+@pytest.mark.typesets
 async def test_every_operation_serves_only_its_stated_callers(installation: Installation, exhaustive: bool) -> None:
     matrix_class = AccessMatrix if exhaustive else AccessSample
     matrix = matrix_class(installation, await fetch_operations(installation), CALLER_NAMES)

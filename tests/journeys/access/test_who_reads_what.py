@@ -148,6 +148,7 @@ async def test_portals_token_does_not_carry_its_users_seat_in_the_commission(cas
     assert await case.read("portal@chair", path) == []
 
 
+@pytest.mark.typesets
 async def test_no_read_shows_the_case_to_outsiders_or_its_account_to_a_clerk(case: PaidCase) -> None:
     """A slice of the access matrix. It leaves out the commands, and the checks that read the whole event store."""
     reads = [o for o in await fetch_operations(case.installation) if o.is_read and not o.path.startswith("/checks/")]

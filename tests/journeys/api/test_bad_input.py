@@ -32,6 +32,7 @@ EXAMPLES_PER_ROUTE = 1
 
 class TestEveryRoute:
     @pytest.mark.parametrize("prefix", variations([INTAKE, COMMISSION, NOTIFICATION, CABINET], always=[CABINET]))
+    @pytest.mark.typesets
     async def test_no_route_returns_a_server_error_for_bad_input(self, installation: Installation, prefix: str) -> None:
         body = await form_separate_body(installation, ["chair", "member-1"])
         sitting = await create_convened_sitting(installation, body=body)

@@ -69,6 +69,7 @@ async def test_long_websocket_message_closes_the_connection(installation: Instal
     assert socket.close_code == 1009
 
 
+@pytest.mark.real_subprocess
 async def test_scan_is_refused_at_upload_if_it_is_cut_off(installation: Installation) -> None:
     pdf, number = build_pdf(), {"number": installation.new_iin()}
     await installation.send_ok("clerk", f"{INTAKE}/documents", data=number, files={"file": ("a.pdf", pdf)})

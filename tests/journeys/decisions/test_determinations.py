@@ -287,3 +287,16 @@ async def test_draft_form_requires_the_way_of_payment_and_shows_the_answer(
     details = {name: value for name, value in case.applicant.to_payload().items() if name != "number"}
     refused = await installation.send(applicant, own_data["href"], {**details, "payment": {}})
     assert (refused.status_code, "/payment/iban" in refused.text) == (422, True)
+
+
+@pytest.mark.exhaustive
+@ALSO_OVER_KAFKA_IF_EXHAUSTIVE
+async def test_payment_waits_for_a_notice_that_is_in_transit(installation: Installation) -> None:
+    case = await play_until_before(installation, GREENHOUSE, "notify")
+    executor, path = await case.stage.get_client("executor"), f"{COMMISSION}/entitlements/{case.application}/payments"
+    async with installation.system.links.cut():
+        await case.results.notify_applicant(case.example_case.acts[-1])
+        early = await installation.send(executor, path, {})
+    assert (early.status_code, early.json()["code"], early.headers["Retry-After"]) == (409, "not-told-yet", "1")
+    paid = await case.send_command("executor", path, {})
+    assert [payment["sum"] for payment in (await case.fetch_case_state(paid))["given"]["payments"]] == ["400000.50"]

@@ -138,6 +138,7 @@ async def test_refusal_names_its_ground_and_says_where_and_by_when_to_complain(
         ("refusal", "#remedies()", "2026-06-12"),
     ],
 )
+@pytest.mark.typesets
 async def test_own_template_without_the_note_gives_six_months(
     installation: Installation, kind: str, call: str, last_day: str
 ) -> None:
