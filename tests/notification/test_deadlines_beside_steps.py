@@ -2,6 +2,7 @@
 
 import json
 from datetime import date
+from unittest.mock import AsyncMock
 from uuid import uuid4
 
 import pytest
@@ -22,6 +23,8 @@ from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChang
 from shared.contracts.revocations import RevocationDropped, RevocationIntended
 from shared.contracts.successors import DecisionCancelled
 from shared.identity.roles import AccountRoleGrant, Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import Conflict
 from shared.procedure.editions import parse_edition
 from tests.notification.case_of_today import CaseOfToday, build_complaint, personal
 from tests.notification.story import PROVIDER, advance_watermarks
@@ -242,3 +245,16 @@ def test_announced_revocation_is_the_heads_task_until_it_is_decided(granted):
 
     granted.add(RevocationDropped(happened_at=until, announcement=announcement), "intake")
     assert granted.build_queue_rows() == []
+
+
+async def test_reminder_that_meets_another_write_waits_for_the_next_round(harness, story, monkeypatch, caplog):
+    await story.register()
+    await story.refuse()
+    await story.add_event("intake", build_complaint("2026-05-04 10:00"))
+    harness.clock.at = local_time("2026-05-06 09:00")
+    await harness.wait_until_idle()
+    with monkeypatch.context() as patch:
+        patch.setattr(UnitOfWork, "commit", AsyncMock(side_effect=Conflict))
+        assert await send_due_reminders(harness.node) == 0
+    assert "reminding-failed" not in caplog.text
+    assert await send_due_reminders(harness.node) == 1

@@ -7,6 +7,7 @@ from uuid import UUID
 import pytest
 
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.notification.cabinet.payment_messages import select_payment_message
 from shared.contracts.commission import PaymentMade
 from shared.contracts.intake import ApplicantErased
 from shared.contracts.recalculations import BenefitRecalculated
@@ -52,6 +53,8 @@ class TestRefund:
     async def test_repaid_goods_are_refunded_in_money(self, district: District) -> None:
         application = await district.create_grant(0, in_kind="Coal")
         assert await post(district, application, "payments") is None
+        case = await load_current_case(district, application)
+        assert select_payment_message(case, case.get_latest_event(PaymentMade))[0] == "goods-handed-over"
         await stop_from(district, application, 4)
         assert await post(district, application, "returns", sum="10") is None
         assert await post(district, application, "resumption", ground="moved-away", reason="-") is None

@@ -1,5 +1,7 @@
 """A commission votes on a benefit that has a formula."""
 
+from services.intake.cases.projection_context import load_register_projection_context
+from services.intake.offices.register.rows import build_case_register_rows
 from tests.commission.office import FARIDA, HEAD, CommissionDriver
 from tests.commission.providers import open_provider
 from tests.commission.successors import TITLE
@@ -26,6 +28,10 @@ async def test_commission_sees_the_calculated_sum(shared_office: CommissionDrive
     options = {option["what"]: option["payment"] for option in table["rows"][str(application)]["options"]}
     assert (options["half"], options["capped"], "small" in options) == ("12345.00", "24690.00", False)
     assert "12 345" in " ".join(table["sitting"]["items"][0]["proposed"].split())
+    events = await office.store.read_integration_events_for_subjects([str(application)])
+    context = await load_register_projection_context(office.store, office.vault, events)
+    [row] = build_case_register_rows(str(application), events, context)
+    assert row["proposed"] is None  # The register converts only a count of an index to tenge.
     await provider.sign_protocol(sitting)
     await office.post_ok(HEAD, f"/determinations/{application}/grant")
     assert (await office.get_json(HEAD, f"/budgets/{provider.code}/2026"))["reserved"] == "12345.00"
