@@ -67,7 +67,7 @@ test: lint ## run lint, types, the tests of every package and service, and whole
 package-tests: $(VENV)/.installed-test
 	@$(PYTEST_PARALLEL) --suite packages -o cache_dir=build/pytest-packages
 
-test-system: browser ## run the tests of installations, Kafka, the simulation and the browser (ARGS=--last-failed)
+test-system: browser ## install system packages, and run the tests of installations, Kafka, the simulation and the browser (ARGS=--last-failed)
 	@$(PYTEST_PARALLEL) --suite system -o cache_dir=build/pytest-system
 
 test-all: EXHAUSTIVE := --exhaustive

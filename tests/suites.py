@@ -11,6 +11,7 @@ SYSTEM_PATHS = (
     "tests/kafka/",
     "tests/machines/",
     "tests/simulation/",
+    "tests/deploy/test_bundle.py",
     "tests/deploy/test_package.py",
     "tests/intake/agencies/test_kafka_delivery.py",
     "tests/kernel/test_collation.py",
