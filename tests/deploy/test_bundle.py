@@ -73,7 +73,7 @@ class TestInstaller:
         )
 
     def test_old_c_library_is_named(self, tmp_path: Path) -> None:
-        assert "needs glibc 2.100 or later" in read_refusal(pack_stand_in(tmp_path, glibc="2_100"))
+        assert "2.100 or later, but this machine has glibc" in read_refusal(pack_stand_in(tmp_path, glibc="2_100"))
 
     def test_older_release_is_installed_only_on_request(self, tmp_path: Path) -> None:
         bundle, folder = pack_stand_in(tmp_path, "1.9.0-2"), tmp_path / "opt"

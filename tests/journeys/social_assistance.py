@@ -6,7 +6,7 @@ from functools import cache
 from typing import Any
 
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.examples.format import parse_local_time
+from reglament.examples.format import ExampleCase, parse_local_time
 from reglament.examples.loading import load_example_case
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import PublishedEdition, load_all_editions, parse_edition
@@ -20,13 +20,19 @@ SHORT_PROCEDURE = "sozak-2015/short-hardship"
 MEMORIAL_DAYS_PROCEDURE = "sozak-2015/memorial-days"
 
 
-async def prepare_hardship_case(installation: Installation) -> ExampleCaseDriver:
-    """Return a driver for the example case `granted`."""
+async def prepare_hardship_case(installation: Installation, what: str | None = None) -> ExampleCaseDriver:
+    """Return a driver for the example case `granted`, optionally proposing the benefit `what` instead of the original
+    one.
+    """
     published, example_case = load_example_case(HARDSHIP_PROCEDURE, "granted")
+    acts = [
+        act.model_copy(update={"what": what, "count": None} if what and act.do == "sit" else {})
+        for act in example_case.acts
+    ]
     stage = await installation.get_stage(
         HARDSHIP_PROCEDURE, parse_local_time(example_case.acts[0].at, published.edition.act.zone)
     )
-    return ExampleCaseDriver(stage, example_case)
+    return ExampleCaseDriver(stage, ExampleCase(**{**dict(example_case), "acts": tuple(acts)}))
 
 
 async def prepare_short_case(
@@ -40,7 +46,7 @@ async def prepare_short_case(
     """Return a driver for a case on the days of the example case `granted`, but without its home visit and sitting."""
     acts = (
         {"do": "register", "at": "2015-11-23 10:20"},
-        {"do": "determine", "at": decided_at, "what": what, "count": count},
+        {"do": "determine", "at": decided_at, "what": what, "count": None},
         {"do": "notify", "at": "2015-12-07 10:00"},
     )
     return await prepare_case(installation, _build_short_edition(with_household), acts)
