@@ -20,13 +20,15 @@ SHORT_PROCEDURE = "sozak-2015/short-hardship"
 MEMORIAL_DAYS_PROCEDURE = "sozak-2015/memorial-days"
 
 
-async def prepare_hardship_case(installation: Installation, what: str | None = None) -> ExampleCaseDriver:
+async def prepare_hardship_case(
+    installation: Installation, what: str | None = None, count: str | None = None
+) -> ExampleCaseDriver:
     """Return a driver for the example case `granted`, optionally proposing the benefit `what` instead of the original
     one.
     """
     published, example_case = load_example_case(HARDSHIP_PROCEDURE, "granted")
     acts = [
-        act.model_copy(update={"what": what, "count": None} if what and act.do == "sit" else {})
+        act.model_copy(update={"what": what, "count": count} if what and act.do == "sit" else {})
         for act in example_case.acts
     ]
     stage = await installation.get_stage(
@@ -46,7 +48,7 @@ async def prepare_short_case(
     """Return a driver for a case on the days of the example case `granted`, but without its home visit and sitting."""
     acts = (
         {"do": "register", "at": "2015-11-23 10:20"},
-        {"do": "determine", "at": decided_at, "what": what, "count": None},
+        {"do": "determine", "at": decided_at, "what": what, "count": count},
         {"do": "notify", "at": "2015-12-07 10:00"},
     )
     return await prepare_case(installation, _build_short_edition(with_household), acts)
