@@ -6,6 +6,7 @@ from random import Random
 
 from tests.simulation.model.law import CONTRACT_KINDS
 from tests.simulation.moves import Move
+from tests.simulation.office import Json
 from tests.simulation.world import KnownCase
 
 DEMANDED_SUMS = ("1000", "4000.50", "20000")
@@ -16,6 +17,17 @@ REPORTS = (
 )
 CONTRACT_COMMANDS = ("record-voluntary-contract-return", "record-contract-repayment", "write-off-contract-debt")
 BENEFIT_COMMANDS = ("record-voluntary-return", "record-return", "write-off-debt")
+CONTRACT_REPAYMENTS = ("record-contract-repayment", "record-contract-surplus")
+BENEFIT_REPAYMENTS = ("record-return", "record-surplus")
+"""The second of each is offered if nothing is owed."""
+REPAID_SUMS = ("700", "5000", "25000.50", "700000")
+
+
+def repay_any_sum(random: Random, commands: tuple[str, ...], place: str, enter: Json) -> Iterator[Move]:
+    """Both moves name the same document of the bank, so only one is accepted."""
+    document = {"sum": random.choice(REPAID_SUMS), "reference": f"PP-{random.randint(10, 99)}"}
+    for command in commands:
+        yield Move(command, at=place, enter=enter | document | {"surplus_confirmed": True})
 
 
 @dataclass
@@ -44,6 +56,11 @@ class DemandStory:
         yield Move("demand-repayment", at=intake)
         for command in self.random.sample(settlements, self.random.choice((0, 1, 1, 2))):
             yield Move(command, at=money, enter={"sum": "100"})
+        if self.may_wait and not is_contract and self.random.random() < 0.5:  # The time to repay is 30 days.
+            yield Move("wait", enter={"days": self.random.choice((20, 29, 35))})
+            yield Move("draw-pay-list", at="payments")
+        if self.random.random() < 0.3:
+            yield from repay_any_sum(self.random, CONTRACT_REPAYMENTS if is_contract else BENEFIT_REPAYMENTS, money, {})
         complaint = [
             Move("complain", "applicant", intake, enter={"about": "demand"}),
             Move("satisfy-complaint", at=intake),

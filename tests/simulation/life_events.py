@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator, Callable, Generator, Iterator
 from dataclasses import dataclass, replace
 from random import Random
 
-from tests.simulation.demands import DemandStory
+from tests.simulation.demands import BENEFIT_REPAYMENTS, CONTRACT_REPAYMENTS, DemandStory, repay_any_sum
 from tests.simulation.forms import RELATIVES
 from tests.simulation.model.law import CONTRACT_KINDS
 from tests.simulation.moves import Move
@@ -16,6 +16,7 @@ from tests.simulation.world import LAST_DAY, KnownCase
 MAX_APPLICATIONS = 4
 MAX_CASES_PER_CHAIN = 3
 DEBT_COMMANDS = ((), ("record-return",), ("record-return",), ("write-off-debt",), ("write-off-debt", "undo-write-off"))
+LATE_REPAYMENT_CHANCE = 0.4
 NEW_APPLICANT = "person-5"
 GROUNDS = ("death", "moved-away", "unreliable-data")
 
@@ -67,8 +68,10 @@ class LifeEvents:
         yield Move("intend-revocation", at=f"intake {self.case.name}")
         yield Move("waive-hearing", "applicant", f"intake {self.case.name}")
         yield Move("revoke-grant", at=f"intake {self.case.name}")
-        command = self.random.choice(("record-contract-repayment", "write-off-contract-debt"))
-        yield Move(command, at=f"commission {self.case.name}")
+        place = f"commission {self.case.name}"
+        yield Move(self.random.choice(("record-contract-repayment", "write-off-contract-debt")), at=place)
+        if self.random.random() < LATE_REPAYMENT_CHANCE:
+            yield from repay_any_sum(self.random, CONTRACT_REPAYMENTS, place, {})
 
     def _pay(self) -> Iterator[Move]:
         yield Move("draw-pay-list", at="payments")
@@ -85,8 +88,18 @@ class LifeEvents:
         yield Move("take-stop-back", at=f"benefit {self.case.name}")
 
     def _settle_debt(self) -> Iterator[Move]:
+        if self.random.random() < LATE_REPAYMENT_CHANCE:
+            yield from self._repay_late()
+            return
         for command in self.random.choice(DEBT_COMMANDS):
             yield Move(command, at=f"benefit {self.case.name}")
+
+    def _repay_late(self) -> Iterator[Move]:
+        """The money comes today, but its statement comes only after the next pay list has withheld the debt."""
+        came_on = self.world.today
+        yield from self._pay_next_month()
+        late = {"on": f"day{(came_on - self.world.today).days:+d}"}
+        yield from repay_any_sum(self.random, BENEFIT_REPAYMENTS, f"benefit {self.case.name}", late)
 
     def _let_relative_apply(self) -> Iterator[Move]:
         if len(self.world.chains) < MAX_APPLICATIONS:

@@ -18,6 +18,7 @@ from services.intake.main import publish_editions
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.simulation.acts import PROVIDER, build_amended_edition
 from tests.simulation.bank import Bank
+from tests.simulation.debt_notices import PAYING_COMMANDS, report_debt_notices
 from tests.simulation.facts import Reporter
 from tests.simulation.forms import (
     EXTENSIONS,
@@ -233,6 +234,8 @@ class Player:
         if offer["media_type"] != "application/json":
             files = [(name, file) for name, value in body.items() for file in self._build_files(value, move.do)]
             payload = {"data": {name: value for name, value in body.items() if name not in dict(files)}, "files": files}
+        if move.do in PAYING_COMMANDS and not is_dry_run:
+            await report_debt_notices(self.reporter, self.notices)
         response = await office.send(token, offer["method"], offer["href"], is_dry_run=is_dry_run, **payload)
         if response.is_success and (violations := find_body_violations(offer, body)):
             raise Violation(f"untrue-body-schema {move.do}", "; ".join(violations))

@@ -15,6 +15,7 @@ UNDOING_COMMANDS = {
     "tell-circumstance": "lift-circumstance",
     "record-sent-back": "undo-sent-back",
     "record-return": "take-return-back",
+    "record-surplus": "take-return-back",
     "record-voluntary-return": "take-return-back",
     "write-off-debt": "undo-write-off",
 }

@@ -98,6 +98,14 @@ class Demand:
     is_cancelled: bool = False
 
 
+class DebtNotices(NamedTuple):
+    """`is_early` says that the head has yet to review an early decision. The `running_demands` still give time to repay."""
+
+    is_delivered: bool = True
+    is_early: bool = False
+    running_demands: frozenset[str] = frozenset()
+
+
 def take(sums: Sums, total: Decimal) -> Counter[date]:
     """Return as much of each sum, in their order, as makes up the total."""
     taken = Counter[date]()
@@ -157,6 +165,7 @@ class Chain:
     forfeits: Counter[str] = field(default_factory=Counter)
     repayment_counts: Counter[str] = field(default_factory=Counter)
     paid_by_contract: dict[str, Decimal] = field(default_factory=dict)
+    notices: DebtNotices = field(default_factory=DebtNotices)
 
     @property
     def sent(self) -> Counter[date]:
@@ -188,6 +197,16 @@ class Chain:
         return any(self.contested[complaint] & standing for complaint in self.pending_complaints) or bool(
             self.open_complaints
         )
+
+    def find_collectable(self, debt: Decimal, counts_from_delivery: bool) -> Decimal:
+        """Return the part whose notice was delivered and whose time to repay has run, unless it is under review."""
+        if self.is_disputed:
+            return ZERO
+        if not counts_from_delivery:
+            return debt
+        if self.notices.is_early or not self.notices.is_delivered:
+            return ZERO
+        return max(debt - sum(self.forfeits[demand] for demand in self.notices.running_demands), ZERO)
 
     def is_behind_revocation(self, complaint: str) -> bool:
         return REVOKED in self.stops - self.contested[complaint]

@@ -26,6 +26,8 @@ COMMON_GROUNDS = ("death", "moved-away", "unreliable-data")
 OWN_GROUND_BY_KIND = {"calculated": "contract-ended", "list": "institution"}
 INCOME_GROUND = "above-poverty-line"
 CLAIMING_GROUND = "unreliable-data"
+DAYS_TO_REPAY = 30
+"""The time that a demand gives. The notice of a stop or a reduction gives none."""
 Sums = dict[date, Decimal]
 Cells = dict[tuple[str, str], object]
 

@@ -420,12 +420,13 @@ class Ledger:
         """Article 126(4) of the Social Code. Return what is not sent, including what waits for a raise's confirmation."""
         months = Counter({slot: total for slot, total in payable.items() if slot != REFUND})
         withheld = Counter[date]()
-        debtors = [
-            one for one in self._list_chains_of(chain.applicant) if one.kind == chain.kind and not one.is_disputed
-        ]
-        waiting = sum((debtor.debt_behind_raise for debtor in debtors), ZERO)
-        for debtor in debtors:
-            if part := take(months - withheld, debtor.owed):
+        counts_from_delivery = self.policies.get("delivery", False)
+        waiting = ZERO
+        for debtor in (one for one in self._list_chains_of(chain.applicant) if one.kind == chain.kind):
+            collectable = debtor.find_collectable(debtor.owed, counts_from_delivery)
+            without_raise = debtor.find_collectable(debtor.owed + debtor.debt_behind_raise, counts_from_delivery)
+            waiting += without_raise - collectable
+            if part := take(months - withheld, collectable):
                 debtor.recover(part.total())
                 withheld += part
         chain.offset += withheld.total()

@@ -7,6 +7,7 @@ from copy import deepcopy
 from dataclasses import dataclass, field
 
 from tests.simulation.model import checks
+from tests.simulation.model.chain import DebtNotices
 from tests.simulation.model.decisions import Objection
 from tests.simulation.model.law import CONTRACT_KINDS, get_quarter
 from tests.simulation.model.ledger import Fact, Ledger
@@ -36,6 +37,22 @@ class Oracle:
             self.ledgers += [branch for ledger in self.ledgers for branch in _iter_overtaken_lines(ledger, fact)]
         for ledger in self.ledgers:
             ledger.in_transit.append(fact)
+
+    def may_owe_under_policy(self, chain: str) -> bool:
+        """Return whether the notices of a chain can decide what is withheld."""
+        debtors = [ledger.chains[chain] for ledger in self.ledgers if ledger.policies.get("delivery")]
+        return any(debtor.owed or debtor.debt_behind_raise for debtor in debtors)
+
+    def assume_any(self, chain: str, states: list[DebtNotices]) -> None:
+        """Keep a ledger for each state in which the paying service may see a chain's notices."""
+        ledgers = []
+        for ledger in self.ledgers:
+            for state in states:
+                branch = ledger if len(states) == 1 else deepcopy(ledger)
+                branch.chains[chain].notices = state
+                if branch not in ledgers:
+                    ledgers.append(branch)
+        self.ledgers = ledgers
 
     def refuse(self, fact: Fact, code: str) -> None:
         self._keep_agreeing(lambda ledger: checks.check_refusal(ledger, fact, code))
