@@ -4,11 +4,9 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
-from shared.contracts.intake import PolicySet
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.personal import Personal
-from tests.commission.competitions import CALL_OPENS, Competition, open_competition
+from tests.commission.competitions import Competition, open_competition
 from tests.commission.office import CLERK, EXECUTOR, HEAD, CommissionDriver
 from tests.commission.treasury import IBAN, Treasury
 
@@ -85,8 +83,7 @@ class Grant:
         return {command["name"] for command in commands if not command["blocked"]}
 
     async def switch_on(self, policy: str) -> None:
-        event = PolicySet(happened_at=CALL_OPENS, provider=self.competition.provider, policy=policy, on=True)
-        await self.office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, event)
+        await self.office.switch_policy(self.competition.provider, policy)
 
     async def confirm(self) -> list[str]:
         """Let the head confirm the only waiting request, and return the values that the head saw."""

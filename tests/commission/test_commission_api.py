@@ -15,7 +15,7 @@ from shared.case.loading import load_case
 from shared.contracts.case import WithdrawalDeclined
 from shared.contracts.commission import ContractPartySigned
 from shared.contracts.delivery import NoticeHandedOver
-from shared.contracts.intake import PolicySet, WithdrawalRequested
+from shared.contracts.intake import WithdrawalRequested
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.store.event_store import Conflict
@@ -704,8 +704,7 @@ class TestContract:
         application = await office.create_granted_application("paper")
         case, path = await office.load_case(application), f"/contracts/{application}/closure"
         now = office.clock.at = STARTS_AT.replace(day=23)
-        policy = PolicySet(happened_at=now, provider=case.registered.provider, policy="delivery", on=True)
-        await office.deliver_event("intake", "policies", policy)
+        await office.switch_policy(case.registered.provider, "delivery")
         assert await office.post_refused(HEAD, path, reason="unsigned") == "notice-not-delivered-yet"
         notice = find_invitation_to_sign(case).notice
         record = NoticeHandedOver(happened_at=now, message=notice, way="post", told_at=now.replace(day=9))
@@ -724,8 +723,7 @@ class TestContract:
         now = office.clock.at = STARTS_AT.replace(day=23)
         await office.notify_applicant(application, "granted")
         case = await office.load_case(application)
-        policy = PolicySet(happened_at=now, provider=case.registered.provider, policy="delivery", on=True)
-        await office.deliver_event("intake", "policies", policy)
+        await office.switch_policy(case.registered.provider, "delivery")
         assert (
             await office.post_refused(HEAD, f"/contracts/{application}/closure", reason="-")
             == "time-runs-from-delivery"

@@ -6,7 +6,6 @@ from uuid import UUID
 
 import pytest
 
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts import intake
 from shared.contracts.canonical import canonical
 from shared.contracts.commission import ApplicationDecided
@@ -147,8 +146,7 @@ class TestRequisites:
         await office.deliver_event(
             "intake", str(application), ApplicantDetailsGiven(happened_at=RECEIVED_AT, payment=payment)
         )
-        policy = intake.PolicySet(happened_at=RECEIVED_AT, provider=region.code, policy="separate-duties", on=True)
-        await office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, policy)
+        await office.switch_policy(region.code, "separate-duties")
         office.grants[ASEL] += office.grants[HEAD]
         path, requisites = f"/contracts/{application}", {"applicant": {"account": self.IBAN}}
         refused = await office.put(ASEL, f"{path}/requisites", requisites=requisites)
@@ -180,8 +178,7 @@ class TestRequisites:
         assert (contract.count(self.IBAN), "3 000 000" in contract, "5 000 000" in contract) == (2, True, False)
         assert extract.index("5 000 000") < extract.index("Выделенная сумма") < extract.index("3 000 000")
 
-        policy = intake.PolicySet(happened_at=RECEIVED_AT, provider=region.code, policy="four-eyes", on=True)
-        await office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, policy)
+        await office.switch_policy(region.code, "four-eyes")
         office.grants[FARIDA] += office.grants[HEAD]
         own, others = [(await self.find_commands(office, who, application))["sign-result"] for who in (FARIDA, HEAD)]
         assert (bool(own["blocked"]), others["blocked"]) == (True, None)
@@ -194,10 +191,7 @@ class TestRequisites:
         office, application = region.office, await region.grant()
         signature = {"party": "provider", "digest": await office.get_contract_digest(application)}
         for is_on, status in ((True, 409), (False, 200)):
-            event = intake.PolicySet(
-                happened_at=RECEIVED_AT, provider=region.code, policy="complete-contracts", on=is_on
-            )
-            await office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, event)
+            await office.switch_policy(region.code, "complete-contracts", on=is_on)
             assert (await office.post(HEAD, f"/contracts/{application}/signatures", **signature)).status_code == status
 
 

@@ -5,9 +5,7 @@ from typing import Any
 from uuid import UUID
 
 from shared.case.disputes.hearing import Hearing, find_latest_hearing
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
-from shared.contracts.intake import PolicySet
 from shared.contracts.personal import Personal
 from tests.commission.office import (
     ASEL,
@@ -40,8 +38,7 @@ class HeldSitting:
         self.office.clock.at = local_time(f"2026-03-{moment}")
 
     async def switch_policy_on(self, policy: str = "hearing") -> None:
-        event = PolicySet(happened_at=self.office.clock.at, provider=self.region.code, policy=policy, on=True)
-        await self.office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, event)
+        await self.office.switch_policy(self.region.code, policy)
 
     async def record_votes(self, **refusal: Any) -> None:
         refusal = {"application": self.loser, "votes": "against", "reasons": "No premises.", "ground": GROUND} | refusal

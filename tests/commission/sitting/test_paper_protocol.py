@@ -13,9 +13,8 @@ from pypdf import PdfReader
 from reglament.demo.people import make_valid_iin_or_bin
 from services.commission.duties import is_account_barred_from_paying_case
 from shared.case.loading import load_case
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts.commission import ProtocolApproved
-from shared.contracts.intake import OfficialNamed, PolicySet, Representative, RepresentativeNamed
+from shared.contracts.intake import OfficialNamed, Representative, RepresentativeNamed
 from shared.contracts.personal import Personal
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.commission.competitions import JURY, open_competition, split_total
@@ -209,8 +208,7 @@ async def test_official_appointed_by_name_still_may_not_pay_their_decision(body:
     )
 
     async def set_policy(is_on: bool) -> None:
-        event = PolicySet(happened_at=STARTS_AT, provider=PROVIDER, policy="separate-duties", on=is_on)
-        await office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, event)
+        await office.switch_policy(PROVIDER, "separate-duties", on=is_on)
 
     await set_policy(True)
     try:
