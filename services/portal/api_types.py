@@ -725,6 +725,7 @@ class BenefitBalance(TypedDict):
     total: BalanceSums
     debts: list[CaseDebt]
     withholds: bool
+    hold: Literal["complaint", "undelivered", "early-decision", "time-to-repay"] | None
 
 
 @final
@@ -1513,6 +1514,23 @@ class RaiseFinding(TypedDict):
 
 
 @final
+class SurplusResponse(TypedDict):
+    at: str
+    by: str | None
+    sum: str
+    surplus: str
+
+
+@final
+class SurplusFinding(TypedDict):
+    application: str
+    entitlement: str | None
+    number: str
+    name: str
+    repayments: list[SurplusResponse]
+
+
+@final
 class ImportResponse(TypedDict):
     id: str
     state: Literal["awaiting-approval", "running", "finished", "rejected"]
@@ -1539,6 +1557,7 @@ class PaymentReviewResponse(TypedDict):
     undone_returns: list[ReviewedRecipient]
     departures: list[DepartureFinding]
     raised_benefits: list[RaiseFinding]
+    surpluses: list[SurplusFinding]
     imports: list[ImportResponse]
     page: int
     more: bool

@@ -246,13 +246,14 @@ class MoneyReturned(BenefitEvent):
     """The recipient repaid part of an overpayment. `owed` is the amount that remains to be repaid.
 
     `repayment` numbers the case's repayments from 1, and `on` is the day on which the money came. Earlier releases left
-    both null.
+    both null. `surplus` is the part that was not owed, and is paid back.
     """
 
     sum: SensitiveText
     owed: SensitiveText
     repayment: int | None = None
     on: date | None = None
+    surplus: Annotated[str | None, Sensitive(None)] = None
 
 
 class ProtocolDrawn(AnswersObjections):

@@ -116,7 +116,8 @@ class ContractPaymentReturned(CaseFact, SensitiveModel):
 class ContractBalanceChanged(CaseFact, SensitiveModel):
     """The money of a contract in force has changed. The event states the whole new balance, in tenge.
 
-    - `sum`: the sum of the new order or write-off, if `cause` is `ordered` or `written-off`.
+    - `sum`: the sum of the new order or write-off, if `cause` is `ordered` or `written-off`. If it is `repaid`, this is
+      the part that was not owed and is due back, if any.
     - `movement`: the repayment, or the cancelled repayment or return, that this change records.
     - `order`: the path of the latest payment order.
     - `written_off`: what was overpaid, but is no longer claimed. Earlier releases left it empty.

@@ -615,12 +615,12 @@ goods-handed-over:
     ru: "Вам выдано то, что названо в решении. Стоимость: {sum} тенге."
     en: "You received the goods named in the decision. Their value: {sum} tenge."
 money-returned:
-  values: [sum, owed]
+  values: [sum, owed, surplus]
   title: {kk: Қайтарған ақшаңыз түсті, ru: Возвращённые деньги получены, en: Your repayment was received}
   text:
-    kk: "Сізден {sum} теңге алдық. Тағы {owed} теңге қайтару қалды."
-    ru: "Мы получили от вас {sum} тенге. Осталось вернуть {owed} тенге."
-    en: "We received {sum} tenge from you. {owed} tenge remains to be repaid."
+    kk: "Сізден {sum} теңге алдық. Тағы {owed} теңге қайтару қалды. Оның {surplus} теңгесі борыштан артық, оны сізге кері төлейміз."
+    ru: "Мы получили от вас {sum} тенге. Осталось вернуть {owed} тенге. Из них {surplus} тенге сверх долга мы выплатим вам обратно."
+    en: "We received {sum} tenge from you. {owed} tenge remains to be repaid. Of this, {surplus} tenge was not owed, and we will pay it back to you."
 payment-withheld:
   values: [sum, indebted]
   title: {kk: "Борыш төлемнен ұсталды", ru: "Долг удержан из выплаты", en: "A debt was withheld from your payment"}

@@ -142,7 +142,7 @@ def field_names(schema: dict[str, Any]) -> Iterator[str]:
 FIELDS_THAT_DECIDE_NOTHING = {
     "a statement, without which the command is refused": "consent identity_seen compared replace_stated",
     "it overrides a refusal that the user has just read": "same_person difference_confirmed change_confirmed",
-    "it answers a refusal that has just told the user the new sum": "announce total_confirmed",
+    "it answers a refusal that has just told the user the new sum": "announce total_confirmed surplus_confirmed",
     "a detail of the request, which can be changed later": "cash signs representative new_codes channel",
     "a fact on paper, which another command records if it is missed here": "approved",
 }

@@ -424,6 +424,8 @@ def _build_debt_message(
     match body:
         case DebtClaimed():
             return "debt-claimed", {"reason": body.reason.text, **build_amount_owed_params(case, owed)}
+        case MoneyReturned(surplus=str(surplus)):
+            return "money-returned", {"sum": format_money_for_message(body.sum), "surplus": format_money(surplus)}
         case MoneyReturned():
             template = "money-returned"
             owed = body.owed

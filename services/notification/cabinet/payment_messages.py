@@ -62,10 +62,8 @@ def _select_contract_balance_message(case: Case, body: ContractBalanceChanged) -
         case "ordered":
             return "grant-ordered-again", {"sum": format_money_for_message(body.sum)}
         case "repaid":
-            return "money-returned", {
-                "sum": format_money_for_message(body.movement.sum if body.movement else ""),
-                **owed,
-            }
+            repaid = {"sum": format_money_for_message(body.movement.sum if body.movement else "")}
+            return "money-returned", repaid | ({"surplus": format_money(body.sum)} if body.sum else owed)
         case "written-off":
             return "debt-written-off", {"sum": format_money_for_message(body.sum), **owed}
         case "reversed":

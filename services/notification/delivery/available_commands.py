@@ -6,10 +6,10 @@ from datetime import datetime
 from typing import get_args
 
 from services.notification.delivery.handlers import keep_early_decision, record_hand_over
-from services.notification.tracking.early_decisions import find_early_decisions, iter_lost_rights
 from services.notification.tracking.notices import does_notice_matter, list_notices
 from shared.case.case import Case
 from shared.case.delivery.record import find_hand_over
+from shared.case.early_decisions import find_early_decisions, iter_lost_rights
 from shared.contracts.delivery import HandOverWay
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code

@@ -5,10 +5,10 @@ from uuid import UUID
 
 from services.notification.delivery import refusals
 from services.notification.delivery.commands import KeepEarlyDecision, RecordHandOver
-from services.notification.tracking.early_decisions import find_early_decisions
 from services.notification.tracking.notices import Notice, find_notice, list_undelivered_notices
 from shared.case.case import Case
 from shared.case.delivery.record import Delivery, find_hand_over
+from shared.case.early_decisions import find_early_decisions
 from shared.case.loading import load_case
 from shared.case.people.notice_channels import can_notify_applicant_online, find_start_of_online_access
 from shared.contracts.delivery import EarlyDecisionKept, NoticeHandedOver, NoticeShown

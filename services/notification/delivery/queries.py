@@ -9,11 +9,11 @@ from services.notification.delivery.papers import find_paper_url
 from services.notification.delivery.projections import fetch_undelivered_notices
 from services.notification.delivery.schemas import DeliveryState, NoticeDeliveryResponse, NoticeToHandOver
 from services.notification.sms.texts import compose_sms_text
-from services.notification.tracking.early_decisions import find_early_decisions
 from services.notification.tracking.notices import Notice, does_notice_matter, list_notices
 from shared.calendar.deadline import compute_applicant_deadline
 from shared.calendar.term import Term
 from shared.case.case import Case
+from shared.case.early_decisions import find_early_decisions
 from shared.case.loading import load_regulation_editions
 from shared.case.people.officials import load_official_name
 from shared.kernel.commands.unit_of_work import UnitOfWork

@@ -35,7 +35,6 @@ from services.notification.deadline.reminders import (
 )
 from services.notification.deadline.rules import load_escalation_rules
 from services.notification.queues.obligations import iter_obligation_tasks
-from services.notification.tracking.early_decisions import find_early_decisions
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.answers import is_household_unknown, is_past_last_decision
 from shared.case.case import Case
@@ -48,6 +47,7 @@ from shared.case.deadlines.limits import (
 from shared.case.deadlines.outcome_deadlines import serialize_deadline_reasons, serialize_outcome_deadlines
 from shared.case.deadlines.overdue import get_earliest_deadline, get_time_when_step_becomes_overdue
 from shared.case.disputes.reduction import ReductionHearing, find_open_hearing_on_grant
+from shared.case.early_decisions import find_early_decisions
 from shared.case.events import CaseEvent
 from shared.case.people.address import get_applicant_address, is_home_visit
 from shared.case.people.holders import find_task_holder, list_task_participants

@@ -15,12 +15,13 @@ from shared.case.case import Case
 from shared.case.delivery.record import Delivery, find_delivery
 from shared.case.disputes.complaint_period import is_notice_of_decision
 from shared.case.disputes.complaints import is_overpayment_debt_disputed, list_complaints
-from shared.case.disputes.grievances import list_contestable_decisions
+from shared.case.disputes.grievances import list_uncontested_decisions
 from shared.case.disputes.stops import find_stop_for_death
 from shared.case.events import CaseEvent
-from shared.case.money.payment_status import calculate_payment_status, describe_debt
+from shared.case.money.claims import list_claims, list_open_claims
 from shared.case.money.recalculations import get_current_benefit
 from shared.contracts.conversation import MessagePosted
+from shared.contracts.money import PaymentReturnCancelled
 from shared.contracts.recalculations import BenefitRecalculated
 
 NoticeKind = Literal[
@@ -84,7 +85,7 @@ def list_notices(case: Case) -> list[Notice]:
     """Return the case's notices, oldest first."""
     notices = []
     for trigger, message in [] if case.is_erased else build_messages_with_trigger_events(case):
-        if kind := KIND_BY_TEMPLATE.get(message["template"]) or _find_kind_by_event(trigger, message):
+        if kind := KIND_BY_TEMPLATE.get(message["template"]) or _find_kind_by_event(case, trigger, message):
             notice = UUID(message["id"])
             notices.append(Notice(notice, kind, trigger, message, find_delivery(case, notice, trigger.at)))
     return notices
@@ -94,9 +95,11 @@ def find_notice(case: Case, notice: UUID) -> Notice | None:
     return next((one for one in list_notices(case) if one.id == notice), None)
 
 
-def _find_kind_by_event(event: CaseEvent, message: dict[str, Any]) -> NoticeKind | None:
-    if message["event"] == BenefitRecalculated.name():
-        return "reduction" if "complaint_note" in message["params"] else None
+def _find_kind_by_event(case: Case, event: CaseEvent, message: dict[str, Any]) -> NoticeKind | None:
+    if message["event"] in (BenefitRecalculated.name(), PaymentReturnCancelled.name()):
+        if "complaint_note" in message["params"]:
+            return "reduction"
+        return "debt" if UUID(message["id"]) in list_claims(case) else None
     if isinstance(event.body, MessagePosted) and event.body.with_expert:
         return "expert-question"
     return "decision" if is_notice_of_decision(event) else None
@@ -114,26 +117,24 @@ def does_notice_matter(case: Case, notice: Notice) -> bool:
         return False
     match notice.kind:
         case "decision" | "stop" | "reduction" | "revocation" | "demand":
-            contested = {complaint.registered.contested for complaint in list_complaints(case)}
-            return any(
-                notice.id in grievance.notices and grievance.contested not in contested
-                for grievance in list_contestable_decisions(case)
-            )
+            return any(notice.id in grievance.notices for grievance in list_uncontested_decisions(case))
         case "complaint-answer":
             return any(one is notice.trigger.body for complaint in list_complaints(case) for one in complaint.decisions)
         case "benefit-end":
             return find_end_of_standing_benefit(case) is not None
         case "debt":
-            return _is_debt_collected(case)
+            return _is_debt_collected(case, notice)
         case "closure":
             return True
     return find_turn_of_notice(case, notice.id) is not None
 
 
-def _is_debt_collected(case: Case) -> bool:
-    gives = get_current_benefit(case)
-    debt = describe_debt(calculate_payment_status(case, gives)) if gives else describe_grant_payment(case) or {}
-    return bool(Decimal(debt.get("owed", 0))) and not is_overpayment_debt_disputed(case)
+def _is_debt_collected(case: Case, notice: Notice) -> bool:
+    if is_overpayment_debt_disputed(case):
+        return False
+    if get_current_benefit(case):
+        return notice.id in list_open_claims(case)
+    return bool(Decimal((describe_grant_payment(case) or {}).get("owed", 0)))
 
 
 def find_lapse_time(case: Case, notice: Notice) -> datetime | None:

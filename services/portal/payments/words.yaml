@@ -81,6 +81,18 @@ balance-withholds:
   kk: "Қайтарылмаған борыш осы көмектің келесі төлемдерінен, соның ішінде жаңа өтініш бойынша да ұсталады."
   ru: "Невозвращённый долг удерживается из следующих выплат этой помощи, в том числе по новому заявлению."
   en: "A debt that is not repaid is withheld from the next payments of this benefit, also under a new application."
+balance-hold-undelivered:
+  kk: "Борыш туралы хабарлама тапсырылмайынша, ол ұсталмайды."
+  ru: "Долг не удерживается, пока уведомление о нём не вручено."
+  en: "The debt is not withheld until its notice has been delivered."
+balance-hold-early-decision:
+  kk: "Мерзімінен бұрын қабылданған шешімді басшы қарамайынша, борыш ұсталмайды."
+  ru: "Долг не удерживается, пока руководитель не рассмотрит решение, принятое раньше срока."
+  en: "The debt is not withheld until the head has reviewed a decision that came too early."
+balance-hold-time-to-repay:
+  kk: "Талап етілген сома оны қайтару мерзімі өтпейінше ұсталмайды."
+  ru: "Затребованная сумма не удерживается, пока не истёк срок её возврата."
+  en: "A demanded sum is not withheld until the time to repay it has run."
 balance-how:
   kk: "«Өтелді» – алушы қайтарған немесе кейінгі төлемдерден ұсталған ақша."
   ru: "«Погашено» – деньги, которые получатель вернул или которые удержаны из следующих выплат."
@@ -191,6 +203,9 @@ review-import-reversals: {kk: "Болдырмау сұралған жолдар:
 review-import-awaiting-approval: {kk: "Екінші қызметкерді күтуде", ru: "Ждёт второго сотрудника", en: "Awaits a second official"}
 review-import-running: {kk: "Көшірілуде", ru: "Переносится", en: "Running"}
 review-import-rejected: {kk: "Қабылданбады", ru: "Отклонён", en: "Rejected"}
+review-surpluses: {kk: "Борыштан артық қайтарылған", ru: "Возвращено больше долга", en: "More was repaid than was owed"}
+review-surplus: {kk: "Түскені: {0}. Оның ішінде кері төленетіні: {1}.", ru: "Поступило: {0}. Из них к обратной выплате: {1}.", en: "Received: {0}. Of this, to be paid back: {1}."}
+review-surplus-cancelled: {kk: "Жазбаның күші жойылды.", ru: "Запись отменена.", en: "The entry was cancelled."}
 review-undone-returns: {kk: "Банк қайтарды деген жазбаның күші жойылған", ru: "Отменена запись о возврате банком", en: "A return by the bank was undone"}
 review-departures: {kk: "Есептен ауытқулар", ru: "Отступления от расчёта", en: "Departures from a calculation"}
 review-departure-waits: {kk: "растауды күтіп тұр", ru: "ждёт подтверждения", en: "awaits confirmation"}
@@ -239,7 +254,7 @@ grants-report-late: {kk: "Есептің мерзімі өтті: {0}", ru: "О�
 grants-report-by: {kk: "Есеп мерзімі: {0}", ru: "Отчёт до {0}", en: "Report by {0}"}
 grants-paid: {kk: "{0} төленді, {1}", ru: "Выплачено {0}, {1}", en: "{0} paid on {1}"}
 contracts-ordered: {kk: "Төлемі әлі жазылмаған гранттар: {0}", ru: "Гранты, выплата которых ещё не записана: {0}", en: "Grants whose payment is not recorded yet: {0}"}
-contract-task-due: {kk: "Грант әлі төленуге тиіс. Шотты алушыдан нақтылап, қайта енгізіңіз.", ru: "Грант остаётся к выплате. Уточните счёт у получателя и внесите его заново.", en: "The grant stays due. Check the account with the recipient, and enter it again."}
+contract-task-due: {kk: "Алушыға ақша төленуге тиіс. Шотты алушыдан нақтылап, қайта енгізіңіз.", ru: "Получателю причитаются деньги. Уточните у него счёт и внесите его заново.", en: "Money is due to the recipient. Check the account with the recipient, and enter it again."}
 contract-task-withheld: {kk: "Тапсырма тоқтатылды. Оның төленген-төленбегенін анықтап, төлемді немесе қайтаруды жазыңыз.", ru: "Поручение приостановлено. Выясните, оплачено ли оно, и запишите выплату или возврат.", en: "An order is withheld. Find out whether it was paid, and record its payment or return."}
 contract-task-conflict: {kk: "Қазынашылық хабарламасы жазбаға қайшы. Жазбаның күшін жойыңыз немесе дұрысын қайта жазыңыз.", ru: "Сообщение казначейства противоречит записи. Отмените запись или запишите верный результат заново.", en: "The treasury's report contradicts an entry. Reverse the entry, or record the true outcome again."}
 contract-task-owed: {kk: "Алушының берешегі бар.", ru: "За получателем числится долг.", en: "The payee owes money."}

@@ -16,7 +16,7 @@ from shared.case.disputes.complaint_period import (
     find_decision_event,
     is_notice_of_decision,
 )
-from shared.case.disputes.complaints import is_money_revoked, list_reductions_to_undo
+from shared.case.disputes.complaints import is_money_revoked, list_complaints, list_reductions_to_undo
 from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.disputes.stops import find_active_decision_to_stop_benefit, get_stop_id
 from shared.case.events import CaseEvent
@@ -67,6 +67,12 @@ def list_contestable_decisions(case: Case, *, from_delivery: bool = False) -> li
         deadline = calculate_complaint_deadline(case, decision._replace(told_at=told_at))
         grievances.append(Grievance(about, contested, deadline, tuple(notice.id for notice in notices)))
     return grievances
+
+
+def list_uncontested_decisions(case: Case) -> list[Grievance]:
+    """Return those whose notice must still reach the applicant. A complaint shows that it has."""
+    contested = {complaint.registered.contested for complaint in list_complaints(case)}
+    return [grievance for grievance in list_contestable_decisions(case) if grievance.contested not in contested]
 
 
 def _iter_decisions_with_notices(

@@ -64,12 +64,22 @@ commands:
       ru: Остаток долга уменьшится.
       en: The amount still owed is reduced.
     done: {kk: "Ақшаның қайтарылғаны жазылды", ru: "Возврат денег записан", en: "The repayment is recorded"}
-    fields:
+    fields: &repayment
       sum:
         title: {kk: "Қайтарылған сома, теңге", ru: "Сколько вернули, тенге", en: "Amount repaid, tenge"}
         format: money
       reference: *reference
       "on": *on
+      surplus_confirmed: {title: {kk: "Сома банк құжатына сәйкес келеді, артығы кері төленсін", ru: "Сумма совпадает с документом банка, излишек выплатить обратно", en: "The sum is as in the bank's document. Pay the surplus back"}}
+  record-surplus:
+    routine: true
+    title: {kk: "Борыштан артық түскен ақшаны жазу", ru: "Записать поступление сверх долга", en: "Record money that was not owed"}
+    effect:
+      kk: "Мысалы, борыш ұсталып қойған, ал алушы оны өзі де төлеген. Артығы кері төленеді, алушыға хабарланады."
+      ru: "Например, долг уже удержан, а получатель вернул его и сам. Излишек выплатят обратно, получателю сообщат."
+      en: "For example, a debt was withheld and the recipient has also repaid it. The surplus is paid back, and the recipient is told."
+    done: {kk: "Түскен ақша жазылды", ru: "Поступление записано", en: "The money is recorded"}
+    fields: *repayment
   choose-cash:
     routine: true
     title: {kk: "Қолма-қол ақшамен төлеу", ru: "Платить наличными", en: "Pay in cash from now on"}
@@ -319,8 +329,11 @@ problems:
     fix: {kk: Күнді тексеріңіз., ru: Проверьте день., en: Check the day.}
   returned-too-much:
     title: {kk: Артық төленгені бұдан аз, ru: Излишне выплачено меньше, en: The repayment is larger than the amount owed}
-    detail: {kk: "Қайтарылуға тиісі: {owed:money} теңге.", ru: "Осталось вернуть: {owed:money} тенге.", en: "Still owed: {owed:money} tenge."}
-    fix: {kk: Соманы тексеріңіз., ru: Проверьте сумму., en: Check the sum.}
+    detail: {kk: "Қайтарылуға тиісі: {owed:money} теңге. Алушыға кері төленетіні: {surplus:money} теңге.", ru: "Осталось вернуть: {owed:money} тенге. Получателю выплатят обратно {surplus:money} тенге.", en: "Still owed: {owed:money} tenge. {surplus:money} tenge would be paid back."}
+    fix: {kk: "Соманы банк құжатымен салыстырыңыз. Дұрыс болса, растаңыз.", ru: "Сверьте сумму с документом банка. Если она верна, подтвердите её.", en: "Compare the sum with the bank's document. If it is right, confirm it."}
+  surplus-needs-reference:
+    title: {kk: "Артық сома банк құжатынсыз жазылмайды", ru: "Излишек нельзя записать без документа банка", en: "A surplus needs the bank's document"}
+    fix: {kk: "Оның нөмірін көрсетіңіз.", ru: "Укажите его номер.", en: "Enter its number."}
   not-stopped:
     title: {kk: "Бұл негіз жазылмаған", ru: "Такое основание не записано", en: "No such ground is recorded"}
     fix: {kk: "Адамды және негізді тексеріңіз.", ru: "Проверьте, тот ли это человек и то ли основание.", en: "Check the person and the ground."}

@@ -90,9 +90,9 @@ commands:
     routine: true
     title: {kk: "Ерікті қайтаруды жазу", ru: "Записать добровольный возврат", en: "Record a voluntary return"}
     effect:
-      kk: "Тағайындалған сома осыншаға азаяды, ақша бюджетке оралады. Алушыға хабарланады."
-      ru: "Назначенное уменьшится на эту сумму, а деньги вернутся в бюджет. Получателю сообщат."
-      en: "The grant falls by this sum, and the money returns to the budget. The recipient is told."
+      kk: "Тағайындалған сома осыншаға азаяды, ақша бюджетке оралады. Алушыға хабарланады. Борыш үшін төленген ақшаны мұнда жазбаңыз: ол кері төленбейді."
+      ru: "Назначенное уменьшится на эту сумму, а деньги вернутся в бюджет. Получателю сообщат. Не записывайте здесь деньги в счёт долга: их не выплатят обратно."
+      en: "The grant falls by this sum, and the money returns to the budget. The recipient is told. Do not record money for a debt here, because it would not be paid back."
     done: {kk: "Ерікті қайтару енгізілді", ru: "Добровольный возврат внесён", en: "The voluntary return is entered"}
     fields:
       sum:

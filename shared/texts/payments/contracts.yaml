@@ -39,10 +39,20 @@ commands:
       ru: "Долг уменьшится на эту сумму. Получателю сообщат."
       en: "The debt falls by this sum. The payee is told."
     done: {kk: "Қайтарылған сома енгізілді", ru: "Возвращённая сумма внесена", en: "The repayment is entered"}
-    fields:
+    fields: &repayment
       sum: {title: {kk: "Қайтарылған сома, теңге", ru: "Возвращено, тенге", en: "Repaid, tenge"}, format: money}
       "on": {title: {kk: "Ақша түскен күн", ru: "День поступления", en: "Day of the repayment"}}
       reference: {title: {kk: "Банк құжатының нөмірі", ru: "Номер документа банка", en: "Number of the bank's document"}}
+      surplus_confirmed: {title: {kk: "Сома банк құжатына сәйкес келеді, артығы кері төленсін", ru: "Сумма совпадает с документом банка, излишек выплатить обратно", en: "The sum is as in the bank's document. Pay the surplus back"}}
+  record-contract-surplus:
+    section: contract-money
+    title: {kk: "Борыштан артық түскен ақшаны жазу", ru: "Записать поступление сверх долга", en: "Record money that was not owed"}
+    effect:
+      kk: "Грант азаймайды. Артығы шотты қайта енгізгеннен кейін кері төленеді. Алушыға хабарланады."
+      ru: "Грант не уменьшится. Излишек выплатят обратно, когда вы внесёте счёт заново. Получателю сообщат."
+      en: "The grant does not fall. The surplus is paid back once you enter the account again. The payee is told."
+    done: {kk: "Түскен ақша жазылды", ru: "Поступление записано", en: "The money is recorded"}
+    fields: *repayment
   write-off-contract-debt:
     section: contract-money
     title: {kk: "Грант бойынша борышты есептен шығару", ru: "Списать долг по гранту", en: "Write off the grant's debt"}
@@ -103,8 +113,8 @@ problems:
     fix: {kk: "Күнді банк құжатынан тексеріңіз.", ru: "Проверьте дату по документу банка.", en: "Check the day in the bank's document."}
   contract-repayment-exceeds-debt:
     title: {kk: "Сома берешектен көп", ru: "Сумма больше долга", en: "The sum is more than the debt"}
-    detail: {kk: "Берешек: {owed:money} теңге.", ru: "Долг: {owed:money} тенге.", en: "The debt is {owed:money} tenge."}
-    fix: {kk: "Соманы банк құжатынан тексеріңіз.", ru: "Проверьте сумму по документу банка.", en: "Check the sum in the bank's document."}
+    detail: {kk: "Берешек: {owed:money} теңге. Алушыға кері төленетіні: {surplus:money} теңге.", ru: "Долг: {owed:money} тенге. Получателю выплатят обратно {surplus:money} тенге.", en: "The debt is {owed:money} tenge. {surplus:money} tenge would be paid back."}
+    fix: {kk: "Соманы банк құжатымен салыстырыңыз. Дұрыс болса, растаңыз.", ru: "Сверьте сумму с документом банка. Если она верна, подтвердите её.", en: "Compare the sum with the bank's document. If it is right, confirm it."}
   contract-pays-nothing-more:
     title: {kk: "Шарт бойынша төленетін ештеңе қалмады", ru: "По договору больше нечего выплачивать", en: "The contract has nothing more to pay"}
     fix: {kk: "Ақша қайтып келсе, алдымен соны жазыңыз.", ru: "Если деньги вернулись, сначала запишите возврат.", en: "If the money came back, record that first."}

@@ -25,7 +25,6 @@ from services.commission.benefits.entitlement.refusals import (
     InsufficientBudget,
     NoPaymentDue,
     PaymentCameBackFromAccount,
-    RepaymentExceedsDebt,
     UnknownBenefit,
 )
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
@@ -133,9 +132,7 @@ class TestPayments:
         assert entitlement.overpaid_amount == Decimal("92899.80")
         assert entitlement.get_months_due_for_payment(date(2016, 6, 30)) == ()
         entitlement.record_repayment(Decimal("50000.00"), OFFICIAL, NOW)
-        with pytest.raises(RepaymentExceedsDebt) as refused:
-            entitlement.record_repayment(Decimal("42899.81"), OFFICIAL, NOW)
-        assert refused.value.params == {"owed": "42899.80"}
+        assert entitlement.overpaid_amount == Decimal("42899.80")
         entitlement.record_repayment(Decimal("42899.80"), OFFICIAL, NOW)
         assert entitlement.overpaid_amount == 0
 

@@ -162,6 +162,7 @@ class TestEntries:
         assert await signed.get_money("paid", "task") == (SUM, None)
         assert (await signed.office.get_event_names(signed.application)).count("PaymentConfirmed") == 1
         assert await signed.list_commands() == {
+            "record-contract-surplus",
             "record-contract-return",
             "record-voluntary-contract-return",
             "reverse-contract-entry",
@@ -195,6 +196,24 @@ class TestEntries:
         assert await signed.record("repayments", sum="600000.01") == "contract-repayment-exceeds-debt"
         assert await signed.record("repayments", sum=SUM) is None
         assert (await signed.list_tasks(), await signed.get_reserved()) == ([], SUM)
+
+    async def test_surplus_of_a_repayment_is_paid_back(self, signed: Grant) -> None:
+        await signed.report("paid")
+        await revoke(signed.office, signed.application)
+        await signed.switch_on("four-eyes")
+        assert await signed.record("repayments", sum="600100", surplus_confirmed=True) is None
+        assert "100.00" in await signed.confirm()
+        assert await signed.get_money("owed", "due", "task") == (ZERO, "100.00", "due")
+        assert await signed.record("repayments", sum="600100", reference="pp 1") == "contract-entry-repeated"
+        messages = build_applicant_messages(await signed.office.load_case(signed.application))
+        assert [one["params"]["surplus"] for one in messages if one["template"] == "money-returned"] == ["100"]
+        await signed.set_account(IBAN)
+        await signed.confirm()
+        await signed.report("paid", 2)
+        assert await signed.get_money("paid", "repaid", "due", "task") == ("600100.00", "600100.00", ZERO, None)
+        assert await signed.get_reserved() == ZERO
+        [finding] = (await signed.office.get_json(HEAD, f"{signed.payments_path}/review"))["surpluses"]
+        assert [(one["sum"], one["surplus"]) for one in finding["repayments"]] == [("600100.00", "100.00")]
 
     @pytest.mark.parametrize("by_official", [True, False])
     async def test_review_lists_a_return_that_an_official_overruled(self, signed: Grant, by_official: bool) -> None:

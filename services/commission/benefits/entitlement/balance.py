@@ -14,6 +14,7 @@ from services.commission.benefits.entitlement.values import (
     StopEntry,
     WriteOff,
 )
+from shared.case.money.bank_documents import identify_bank_document
 from shared.case.money.coverage import list_held_months, list_running_months
 from shared.case.money.payment_status import list_covered_months
 from shared.contracts.commission import Giving
@@ -102,6 +103,10 @@ class EntitlementBalance:
     @property
     def voluntary_repayments(self) -> list[Repayment]:
         return [one for one in self.recorded_repayments if self.derive_forfeit_id(one.ordinal) in self.forfeits]
+
+    def has_repayment(self, amount: Decimal, on: date, reference: str) -> bool:
+        recorded = (one.reference for one in self.recorded_repayments if (one.sum, one.on) == (amount, on))
+        return identify_bank_document(reference) in map(identify_bank_document, filter(None, recorded))
 
     def derive_forfeit_id(self, repayment: int) -> UUID:
         return uuid5(self.key, f"repayment-{repayment}")

@@ -58,6 +58,17 @@ class BenefitChain:
         kept = (total(one.paid) - one.unrefunded - total(one.unsettled) for one in balances)
         return max(sum(kept, ZERO), ZERO)
 
+    def calculate_surplus(self, entitlement: Entitlement, repaid: Decimal) -> Decimal:
+        """Return how much of a new repayment would be paid back. It first settles all debts, even those written off."""
+        if entitlement.annulled:
+            return ZERO
+        before = [one.balance for one in self.entitlements]
+        after = [
+            replace(balance, repaid=balance.repaid + repaid) if one is entitlement else balance
+            for one, balance in zip(self.entitlements, before, strict=True)
+        ]
+        return total(balance_chain(after)[-1].due) - total(balance_chain(before)[-1].due)
+
     def was_paid_in_full_by(self, day: date) -> bool:
         """Return whether the chain gives a one-time sum, and had paid all of it by this day, whatever it sent later.
 

@@ -31,6 +31,7 @@ BenefitQuantity = Annotated[
 TengeAmount = Annotated[Decimal, Field(ge=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), PARSE_TENGE]
 RepaidSum = Annotated[Decimal, Field(gt=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), PARSE_TENGE]
 IsVoluntary = Annotated[bool, Field(description="The money was not owed. The grant falls by this sum")]
+IsSurplusConfirmed = Annotated[bool, Field(description="Accept more than is owed. The rest is paid back")]
 GrantSum = Annotated[Decimal, Field(gt=0, max_digits=17, decimal_places=2, examples=["3000000.00"]), PARSE_TENGE]
 
 
@@ -125,12 +126,13 @@ class ChooseCashPayment(Command):
 
 @published_as("RecordReturn")
 class RecordOverpaymentRepayment(Command):
-    """Records that the recipient repaid all or part of an overpayment."""
+    """Records that the recipient repaid all or part of an overpayment, or more than that."""
 
     sum: RepaidSum
     on: DayMoneyCame = None
     reference: BankReference | None = None
     voluntary: IsVoluntary = False
+    surplus_confirmed: IsSurplusConfirmed = False
 
 
 @published_as("UndoReturn")

@@ -2,7 +2,14 @@
 
 from services.commission.benefits.confirmation.confirmable import Confirmable, rely_on_handler, rely_on_replacement
 from services.commission.benefits.confirmation.domain import ConfirmationRequest
-from services.commission.benefits.entitlement import commands, confirmation_values, debts, payment_handlers, returns
+from services.commission.benefits.entitlement import (
+    commands,
+    confirmation_values,
+    debts,
+    payment_handlers,
+    repayments,
+    returns,
+)
 from services.commission.benefits.entitlement.corrections import apply_confirmed_correction
 from services.commission.benefits.entitlement.four_eyes import (
     require_entitlement_unchanged,
@@ -77,16 +84,16 @@ UPHELD_RETURN = Confirmable(
 REPAYMENT = Confirmable(
     kind="repayment",
     command=commands.RecordOverpaymentRepayment,
-    offered_as=("record-return", "record-voluntary-return"),
-    run=run_on_entitlement(payment_handlers.record_repayment),
+    offered_as=("record-return", "record-surplus", "record-voluntary-return"),
+    run=run_on_entitlement(repayments.record_repayment),
     require_current=rely_on_handler,
-    describe=confirmation_values.describe_fields,
+    describe=confirmation_values.describe_repayment,
 )
 CANCELLED_REPAYMENT = Confirmable(
     kind="repayment-undone",
     command=commands.CancelLastRepayment,
     offered_as=("take-return-back",),
-    run=run_on_entitlement(payment_handlers.undo_repayment),
+    run=run_on_entitlement(repayments.undo_repayment),
     require_current=require_entitlement_unchanged,
     describe=confirmation_values.describe_cancelled_repayment,
 )

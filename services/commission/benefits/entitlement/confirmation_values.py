@@ -10,6 +10,7 @@ from services.commission.benefits.entitlement.commands import (
     CancelLastRepayment,
     CancelWriteOff,
     ChooseCashPayment,
+    RecordOverpaymentRepayment,
     RecordPaymentReturnedByBank,
     SetBankAccount,
 )
@@ -82,6 +83,22 @@ async def describe_payment(
         if not payout.is_in_kind:
             values["account"] = format_payment_details(get_payee(case, entitlement).details, language)
     return values
+
+
+async def describe_repayment(
+    work: UnitOfWork, request: ConfirmationRequest, command: RecordOverpaymentRepayment, language: Language
+) -> QueuedCommandDetails:
+    values = await describe_fields(work, request, command, language)
+    if request.state == "waiting" and not command.voluntary:
+        case, entitlement = await load_entitlement_with_case(work, request.entitlement)
+        values |= describe_surplus(
+            (await load_chain(work, case, entitlement)).calculate_surplus(entitlement, command.sum)
+        )
+    return values
+
+
+def describe_surplus(surplus: Decimal) -> QueuedCommandDetails:
+    return {"surplus": f"{surplus:.2f}"} if surplus else {}
 
 
 async def describe_cancelled_repayment(

@@ -27,8 +27,6 @@ from services.commission.benefits.entitlement.refusals import (
     NoRepaymentToCancel,
     NoReturnToCancel,
     PaymentCameBackFromAccount,
-    RepaymentAlreadyRecorded,
-    RepaymentExceedsDebt,
     ReturnNotContradicted,
     UnknownRepayment,
     WriteOffExceedsDebt,
@@ -324,16 +322,12 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         reference: Personal | None = None,
         *,
         is_voluntary: bool = False,
+        surplus: Decimal = ZERO,
     ) -> None:
-        """Record that the recipient repaid overpaid money. Raises RepaymentAlreadyRecorded or RepaymentExceedsDebt."""
-        recorded = {(repayment.sum, repayment.on, repayment.reference) for repayment in self.recorded_repayments}
-        if reference and (amount, on, reference.text) in recorded:
-            raise RepaymentAlreadyRecorded
+        """Record money from the recipient, of which the chain has to pay `surplus` back."""
         if is_voluntary:
             self.forfeit(self.derive_forfeit_id(self.repayment_count + 1), amount, by, at)
-        elif amount > self.overpaid_amount:
-            raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
-        self._record_overpayment_repaid(f"{amount:.2f}", by, at, on, reference, is_voluntary)
+        self._record_overpayment_repaid(f"{amount:.2f}", by, at, on, reference, is_voluntary, surplus or None)
 
     def undo_repayment(self, reason: Personal, by: UUID, at: datetime, ordinal: int | None = None) -> None:
         """Cancel the repayment with this number, or else the latest. Raises NoRepaymentToCancel or UnknownRepayment."""
@@ -663,11 +657,14 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         on: date | None,
         reference: Personal | None,
         settles_earliest_months: bool,
+        surplus: Decimal | None,
     ) -> None:
         self.last_settled_month = max(self.balance.owed, default=None)
         self.repayment_count += 1
         text = reference.text if reference else None
-        self.last_repayment = Repayment(self.repayment_count, Decimal(sum), on, text, at, settles_earliest_months)
+        self.last_repayment = Repayment(
+            self.repayment_count, Decimal(sum), on, text, at, settles_earliest_months, surplus, by
+        )
         self.recorded_repayments.append(self.last_repayment)
 
     @event(EntitlementEvents.RepaymentCancelled)

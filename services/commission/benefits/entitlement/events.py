@@ -341,6 +341,8 @@ class EntitlementEvents:
         reference: Personal | None = None
         settles_earliest_months: bool = False
         """Set for a voluntary return. One that was stored without it settles the latest months, like any repayment."""
+        surplus: Annotated[Decimal | None, Sensitive(None)] = None
+        """What the executor confirmed as due back. The balance does not read it."""
 
     class RepaymentCancelled(Aggregate.Event):
         """A repayment was entered by mistake. Events of earlier releases have no `ordinal`, and mean the latest one."""

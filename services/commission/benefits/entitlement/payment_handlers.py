@@ -3,20 +3,16 @@
 from collections.abc import AsyncIterator, Iterable, Sequence
 from contextlib import asynccontextmanager
 from datetime import date
-from decimal import Decimal
 from uuid import UUID
 
 from services.commission.benefits.confirmation.handlers import get_confirming_official
-from services.commission.benefits.entitlement.chain import iter_earlier_entitlements, load_chain
+from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import (
-    CancelLastRepayment,
     ChooseCashPayment,
-    RecordOverpaymentRepayment,
     RecordPayment,
     SetBankAccount,
 )
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.forfeits import lift_forfeit_in_chain, require_may_give_back
 from services.commission.benefits.entitlement.payee import blank_entitlement_if_payee_erased, get_payee
 from services.commission.benefits.entitlement.payout import plan_payout, require_more_than_raise_due, withhold_for_debts
 from services.commission.benefits.entitlement.refusals import (
@@ -94,42 +90,6 @@ async def set_payment_details(
             payment=details, by=acting.account, happened_at=work.now, confirmed_by=get_confirming_official(acting)
         )
         await change_payment_details(work, chain, change)
-    return str(key)
-
-
-async def record_repayment(
-    work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordOverpaymentRepayment
-) -> str:
-    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        on = resolve_day_money_came(work, case, command.on)
-        chain = [entitlement, *[earlier async for _, earlier in iter_earlier_entitlements(work, case)]]
-        require_money_sent_by(case, on, (payment for member in chain for payment in member.unreturned_payments))
-        reference = wrap_reference(case, entitlement, command.reference)
-        if command.voluntary:
-            is_own_grant = not (entitlement.replaced_by or entitlement.share)
-            kept = (await load_chain(work, case, entitlement)).kept_sum if is_own_grant else Decimal(0)
-            require_may_give_back(case, command.sum, kept, sum((one.overpaid_amount for one in chain), Decimal(0)))
-            if not case.progress.ended:  # A correction of the decision would annul the benefit that holds the return.
-                raise ApplicantNotNotifiedYet
-        entitlement.record_repayment(
-            command.sum, acting.account, work.now, on, reference, is_voluntary=command.voluntary
-        )
-    return str(key)
-
-
-async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: CancelLastRepayment) -> str:
-    """Cancel a record that the recipient repaid an overpayment.
-
-    Raises InsufficientBudget if the repaid money has since been granted to other people.
-    """
-    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        repayment = entitlement.find_repayment(command.repayment)
-        if repayment and repayment in entitlement.voluntary_repayments:
-            forfeit = entitlement.derive_forfeit_id(repayment.ordinal)
-            lift_forfeit_in_chain(await load_chain(work, case, entitlement), forfeit, acting.account, work.now)
-        entitlement.undo_repayment(
-            get_payee(case, entitlement).as_personal_data(command.reason), acting.account, work.now, command.repayment
-        )
     return str(key)
 
 

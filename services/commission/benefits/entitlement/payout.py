@@ -1,6 +1,7 @@
 """Decides what a payment sends: all that is due, less an unconfirmed raise and less what is withheld for debts."""
 
-from collections.abc import Iterable, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -21,10 +22,11 @@ from services.commission.benefits.entitlement.updates import (
     save_entitlement_and_budget_on_exit,
 )
 from shared.case.case import Case
-from shared.case.disputes.complaints import is_overpayment_debt_disputed
+from shared.case.collection import DebtHold, find_debt_hold
 from shared.case.loading import load_case
 from shared.case.money.payment_status import is_granted_in_kind, withholds_debts
-from shared.case.successors import get_ids_of_case_and_predecessors
+from shared.case.policies import Policy, load_policies
+from shared.case.successors import get_ids_of_case_and_predecessors, get_original_application_id
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -93,7 +95,7 @@ async def plan_payout(
         gaps = {}
     if not (gaps and withholds_debts(case, entitlement.gives)):
         return Payout(add(gaps, refund), refund, (), (), case, entitlement, until)
-    owed, lowered = await _load_undisputed_debts(work, case)
+    owed, lowered = await _load_collectable_debts(work, case)
     withholdings = _take_for_debts(gaps, owed, [one for other in others for one in other.withholdings])
     gaps = deduct(gaps, add(*(one.sums for one in withholdings)))
     postponed = _take_for_debts(gaps, lowered, [one for other in others for one in other.postponed])
@@ -127,22 +129,49 @@ async def withhold_for_debts(
             entitlement.withhold_payment(sums, number, by, work.now)
 
 
-async def _load_undisputed_debts(work: UnitOfWork, case: Case) -> tuple[list[Debt], list[Debt]]:
+async def load_debt_hold(work: UnitOfWork, case: Case) -> DebtHold | None:
+    """A sum must not depend on who asks, so only the policy counts and not a request to be held to it."""
+    chain = [link.case for link in (await load_chain(work, case)).links]
+    is_on = (await load_policies(work)).is_on(Policy.DELIVERY, case.registered.provider)
+    return find_debt_hold(chain, work.now, counts_from_delivery=is_on)
+
+
+async def _load_collectable_debts(work: UnitOfWork, case: Case) -> tuple[list[Debt], list[Debt]]:
     """Return the applicant's debts under this procedure, and the sums that unconfirmed raises have taken off them.
 
     Both include the cases under an earlier act, and start with the oldest.
     """
-    owed = []
-    lowered = {}
+    debtors_by_application = defaultdict(list)
     for indebted, debtor in await _load_cases_that_may_owe(work, case):
-        if debtor.overpaid_amount:
-            owed.append(Debt(indebted, debtor.overpaid_amount))
+        debtors_by_application[get_original_application_id(indebted)].append((indebted, debtor))
+    owed = []
+    lowered = []
+    for debtors in debtors_by_application.values():
+        debts = [Debt(indebted, debtor.overpaid_amount) for indebted, debtor in debtors]
+        debts.append(await _load_debt_behind_raise(work, debtors))
+        if any(debt.amount for debt in debts):
+            *collectable, behind_raise = _leave_out_held(debts, await load_debt_hold(work, debtors[0][0]))
+            owed += collectable
+            lowered.append(behind_raise)
+    return owed, lowered
+
+
+async def _load_debt_behind_raise(work: UnitOfWork, debtors: Sequence[tuple[Case, Entitlement]]) -> Debt:
+    for indebted, debtor in debtors:
         if debtor.changes_by_officials and await is_raise_waiting(work, indebted):
             newest = (await load_chain(work, indebted, debtor)).grants[-1]
             # A quashed reduction's debt is disputed until the undoing, so it would not have been withheld.
-            amount = await sum_debt_behind_raise(work, *newest, counts_undoings=False)
-            lowered[newest[0].application] = Debt(newest[0], amount)
-    return owed, list(lowered.values())
+            return Debt(newest[0], await sum_debt_behind_raise(work, *newest, counts_undoings=False))
+    return Debt(debtors[0][0], ZERO)
+
+
+def _leave_out_held(debts: Iterable[Debt], hold: DebtHold | None) -> Iterator[Debt]:
+    """The held sum comes off the first debts."""
+    held = hold.sum if hold else ZERO
+    for debt in debts:
+        part = min(held, debt.amount)
+        held -= part
+        yield debt._replace(amount=debt.amount - part)
 
 
 async def _load_cases_that_may_owe(work: UnitOfWork, case: Case) -> list[tuple[Case, Entitlement]]:
@@ -156,8 +185,7 @@ async def _load_cases_that_may_owe(work: UnitOfWork, case: Case) -> list[tuple[C
         if debtor and (debtor.changes_by_officials or debtor.overpaid_amount):
             indebted = await load_case(work, application)
             # An erasure blanks a write-off, but not a debt that an early release stored unencrypted.
-            is_collectable = not (indebted.is_erased or is_overpayment_debt_disputed(indebted))
-            if is_collectable and indebted.procedure.code == case.procedure.code:
+            if not indebted.is_erased and indebted.procedure.code == case.procedure.code:
                 found.append((indebted, debtor))
     return sorted(found, key=lambda one: (one[0].applied_at, one[0].registered.number))
 

@@ -167,7 +167,10 @@ def _translate_movement(event: DomainEvent, entitlement: Entitlement, owed: str)
             restored = (p for p in entitlement.list_unreturned_monthly_parts_of_payment(payment) if p.month in months)
             return PaymentReturnCancelled(happened_at=at, payment=payment, months=months, sum=_format_total(restored))
         case Entitlement.OverpaymentRepaid(sum=amount, at=at, on=on) if repayment:
-            return MoneyReturned(happened_at=at, sum=amount, owed=owed, repayment=repayment.ordinal, on=on)
+            surplus = f"{repayment.surplus:.2f}" if repayment.surplus else None
+            return MoneyReturned(
+                happened_at=at, sum=amount, owed=owed, repayment=repayment.ordinal, on=on, surplus=surplus
+            )
         case Entitlement.RepaymentCancelled(at=at) if repayment:
             return RepaymentCancelled(happened_at=at, repayment=repayment.ordinal, sum=f"{repayment.sum:.2f}")
     return None

@@ -252,11 +252,18 @@ class BenefitEndsBeforeStopDate(Refused, code="nothing-to-stop"):
 
 
 class RepaymentExceedsDebt(Refused, code="returned-too-much"):
-    """The repayment cannot be recorded, because it is more than the recipient was overpaid and still owes."""
+    """The repayment is more than is `owed`. With `surplus_confirmed`, it is recorded and `surplus` is paid back."""
 
     status = 422
     field = "/sum"
-    param_names = ("owed",)
+    param_names = ("owed", "surplus")
+
+
+class SurplusNeedsReference(Refused):
+    """A repayment of more than is owed sends money out, so it needs the number of the bank's document."""
+
+    status = 422
+    field = "/reference"
 
 
 class PaymentSumChanged(Refused):

@@ -90,6 +90,8 @@ class Repayment(NamedTuple):
     reference: str | None
     at: datetime
     settles_earliest_months: bool
+    surplus: Decimal | None
+    by: UUID
 
 
 class ChangeOfSums(NamedTuple):

@@ -8,7 +8,7 @@ from fastapi import APIRouter, Depends, Request
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.chain import load_chain
-from services.commission.benefits.entitlement.payout import plan_payout
+from services.commission.benefits.entitlement.payout import load_debt_hold, plan_payout
 from services.commission.benefits.entitlement.unconfirmed_raises import find_unconfirmed_raise
 from services.commission.payments.balance.schemas import BenefitBalance
 from services.commission.payments.balance.table import build_balance_table
@@ -52,4 +52,5 @@ async def get_benefit_balance(
         raise NotFound
     waiting = await find_unconfirmed_raise(work, *grants[-1])
     payout = await plan_payout(work, *grants[-1], date.max)
-    return build_balance_table(case.registered.number, grants, waiting, payout, language)
+    hold = await load_debt_hold(work, case) if any(entitlement.overpaid_amount for _, entitlement in grants) else None
+    return build_balance_table(case.registered.number, grants, waiting, payout, hold, language)

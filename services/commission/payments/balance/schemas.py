@@ -5,6 +5,8 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
+from shared.case.collection import HoldCause
+
 
 class BalanceSums(BaseModel):
     """In total, sent + withheld + due = granted + repaid + written_off + owed."""
@@ -42,4 +44,5 @@ class BenefitBalance(BaseModel):
     months: list[BalanceMonth]
     total: BalanceSums
     debts: list[CaseDebt]
-    withholds: bool = Field(description="An undisputed debt is withheld from the next payments")
+    withholds: bool = Field(description="A debt is withheld from the next payments, unless there is a `hold`")
+    hold: HoldCause | None = Field(description="Why the debt, or a demanded part of it, may not be collected yet")

@@ -24,6 +24,7 @@ from services.commission.payments.balance.reasons import (
 )
 from services.commission.payments.balance.schemas import BalanceMonth, BalanceSums, BenefitBalance, CaseDebt
 from shared.case.case import Case
+from shared.case.collection import DebtHold
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.payment_status import withholds_debts
@@ -35,6 +36,7 @@ def build_balance_table(
     grants: Sequence[tuple[Case, Entitlement]],
     waiting: MonthlySums,
     payout: Payout,
+    hold: DebtHold | None,
     language: Language,
 ) -> BenefitBalance:
     """`grants` may lack a successor that the reader does not know of yet.
@@ -73,6 +75,7 @@ def build_balance_table(
         total=BalanceSums(**{name: f"{total(sums):.2f}" for name, sums in columns.items()}),
         debts=[_describe_debt(grant[0], one) for grant, one in zip(grants, balances, strict=True) if one.owed],
         withholds=withholds_debts(case, newest.gives),
+        hold=hold.cause if hold else None,
     )
 
 

@@ -8,10 +8,12 @@ from services.commission.contract.domain import GrantContract
 from services.commission.payments.contract import api
 from services.commission.payments.contract.confirmation_values import describe_entry
 from services.commission.payments.contract.money import ContractMoney, find_contract_money
+from services.commission.payments.contract.refusals import ContractRepaymentExceedsDebt
 from shared.case.case import Case
 from shared.case.disputes.revocation import is_revoked_in_chain
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
+from shared.web.available_commands.fields import checkbox_field
 from shared.web.available_commands.offer import CandidateCommand
 
 
@@ -40,14 +42,16 @@ def _offer_entry_commands(money: ContractMoney, today: date, language: Language)
             CandidateCommand("record-contract-return", api.record_contract_return, path, example=example),
         ):
             yield replace(command, preset_fields={"order": number}, item=str(number), summary_values=values)
-    if balance.owed:
-        yield CandidateCommand(
-            "record-contract-repayment",
-            api.record_contract_repayment,
-            path,
-            example=example | {"sum": "0.01"},
+    if balance.paid:
+        yield replace(
+            CandidateCommand("record-contract-repayment", api.record_contract_repayment, path)
+            if balance.owed
+            else CandidateCommand("record-contract-surplus", api.record_contract_repayment, path),
+            example=example | {"sum": "0.01", "surplus_confirmed": True},
+            schema={"surplus_confirmed": checkbox_field(is_optional=True, shown_after=ContractRepaymentExceedsDebt)},
             omitted_fields=("voluntary",),
         )
+    if balance.owed:
         debt = {"total": f"{balance.owed:.2f}"}
         yield CandidateCommand(
             "write-off-contract-debt", api.write_off_contract_debt, path, example={"sum": None}, summary_values=debt
@@ -59,6 +63,7 @@ def _offer_entry_commands(money: ContractMoney, today: date, language: Language)
             path,
             {"voluntary": True},
             example=example | {"sum": "0.01", "voluntary": True},
+            omitted_fields=("surplus_confirmed",),
             summary_values={"kept_sum": f"{balance.kept:.2f}"},
         )
     for entry in money.contract.entries.values():

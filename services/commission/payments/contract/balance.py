@@ -94,6 +94,10 @@ class ContractBalance:
         """What the payee has got and need not repay: the most that can be demanded or given back."""
         return max(min(self.paid - self.repaid, self.entitled), ZERO)
 
+    def calculate_surplus(self, repaid: Decimal) -> Decimal:
+        """Return how much of a new repayment would be paid back. It first settles the debt, even if written off."""
+        return max(self.entitled - self.outstanding + repaid, ZERO) - self.due
+
     @property
     def latest(self) -> OrderState:
         return self.orders[max(self.orders)]

@@ -4,7 +4,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.commission.benefits.entitlement.commands import REJECT_BOOLEAN, IsVoluntary, RepaidSum
+from services.commission.benefits.entitlement.commands import REJECT_BOOLEAN, IsSurplusConfirmed, IsVoluntary, RepaidSum
 from shared.web.commands import Command, NonEmptyInputLine, PlausibleDate
 from shared.web.printed_text import VisibleText
 
@@ -36,6 +36,7 @@ class RecordContractRepayment(BankDocument):
 
     sum: RepaidSum
     voluntary: IsVoluntary = False
+    surplus_confirmed: IsSurplusConfirmed = False
 
 
 class WriteOffContractDebt(Command):

@@ -3,7 +3,7 @@
 from services.commission.benefits.confirmation.confirmable import QueuedCommandDetails
 from services.commission.benefits.confirmation.domain import ConfirmationRequest
 from services.commission.benefits.entitlement.commands import ChooseCashPayment, SetBankAccount
-from services.commission.benefits.entitlement.confirmation_values import name_voluntary_return
+from services.commission.benefits.entitlement.confirmation_values import describe_surplus, name_voluntary_return
 from services.commission.benefits.entitlement.payee import format_payment_details, get_paid_in_cash_label
 from services.commission.contract.account import load_latest_account
 from services.commission.contract.values import MoneyEntry
@@ -45,7 +45,9 @@ async def describe_contract_command(
         return {"total": f"{fields.get('sum', money.balance.granted):.2f}", **reason}
     document = {"moved_on": fields["on"], "bank_document": fields["reference"], **reason}
     if "sum" in fields:
-        return {"total": f"{fields['sum']:.2f}", **document, **name_voluntary_return(command, language)}
+        repayment = {"total": f"{fields['sum']:.2f}", **document, **name_voluntary_return(command, language)}
+        is_open = request.state == "waiting" and not fields["voluntary"]
+        return repayment | describe_surplus(money.balance.calculate_surplus(fields["sum"])) if is_open else repayment
     order = money.contract.orders[fields["order"]]
     sent_to = format_payment_details(money.get_account_of_order(order), language)
     return {"total": f"{order.sum:.2f}", "sent_to": sent_to, **document}

@@ -14,6 +14,7 @@ from services.commission.payments.contract.balance import OrderState
 from services.commission.payments.contract.money import ContractMoney, load_contract_money, save_contract_money
 from shared.case.disputes.revocation import is_revoked_in_chain
 from shared.case.loading import load_case
+from shared.case.money.bank_documents import identify_bank_document
 from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
@@ -47,8 +48,9 @@ async def record_repayment(
     if command.voluntary:
         require_may_give_back(money.case, command.sum, money.balance.kept, money.balance.owed)
         return await _record_entry(work, acting, money, "given-back", None, command.sum, command)
-    if command.sum > (owed := money.balance.owed):
-        raise refusals.ContractRepaymentExceedsDebt(owed=f"{owed:.2f}")
+    surplus = money.balance.calculate_surplus(command.sum)
+    if command.sum > (owed := money.balance.owed) and not command.surplus_confirmed:
+        raise refusals.ContractRepaymentExceedsDebt(owed=f"{owed:.2f}", surplus=f"{surplus:.2f}")
     return await _record_entry(work, acting, money, "repaid", None, command.sum, command)
 
 
@@ -131,8 +133,8 @@ def _require_new_entry(
     money: ContractMoney, kind: EntryKind, order: int | None, amount: Decimal, document: commands.BankDocument
 ) -> None:
     standing = (entry for entry in money.contract.entries.values() if entry.reversal is None)
-    recorded = {(entry.kind, entry.order, entry.sum, entry.on, entry.reference) for entry in standing}
-    if (kind, order, amount, document.on, document.reference) in recorded:
+    alike = (one for one in standing if (one.kind, one.order, one.sum, one.on) == (kind, order, amount, document.on))
+    if identify_bank_document(document.reference) in (identify_bank_document(entry.reference) for entry in alike):
         raise refusals.ContractEntryRepeated
 
 

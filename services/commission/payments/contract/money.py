@@ -127,8 +127,7 @@ async def save_contract_money(
     await work.load_person_keys([derive_provider_encryption_key_id(case.registered.provider)])
     if cause in ("paid", "returned", "reversed"):
         _publish_changed_outcomes(work, case, before, balance)
-    written_off = f"{balance.written_off - before.written_off:.2f}" if cause == "written-off" else ""
-    _publish_balance(work, money, cause, amount=written_off, movement=_find_movement(before, balance))
+    _publish_balance(work, money, cause, _find_sum(cause, before, balance), _find_movement(before, balance))
     if balance.due and (cause == "account" or money.account != money.get_account_of_order(balance.latest.order)):
         number, due, to = len(balance.orders) + 1, f"{balance.due:.2f}", money.account
         money.contract.order_payment(number, case.registered.provider, due, to, work.actor.account, work.now)
@@ -153,6 +152,13 @@ def _publish_changed_outcomes(work: UnitOfWork, case: Case, before: ContractBala
             if state.outcome == "paid"
             else ContractPaymentReturned(reason=statement.reason or "", is_due=bool(after.due), **fields),
         )
+
+
+def _find_sum(cause: ContractBalanceCause, before: ContractBalance, after: ContractBalance) -> str:
+    """Return what was written off, or a repayment's surplus."""
+    if cause == "written-off":
+        return f"{after.written_off - before.written_off:.2f}"
+    return f"{after.due - before.due:.2f}" if cause == "repaid" and after.due > before.due else ""
 
 
 def _find_movement(before: ContractBalance, after: ContractBalance) -> MoneyMovement | None:

@@ -34,11 +34,11 @@ class ContractEntryDateImpossible(Refused):
 
 
 class ContractRepaymentExceedsDebt(Refused):
-    """The repayment is larger than the payee's debt of `owed` tenge."""
+    """The repayment is larger than the payee's debt of `owed` tenge. With `surplus_confirmed`, `surplus` is paid back."""
 
     status = 422
     field = "/sum"
-    param_names = ("owed",)
+    param_names = ("owed", "surplus")
 
 
 class ContractPaysNothingMore(Refused):

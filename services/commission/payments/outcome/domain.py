@@ -11,6 +11,7 @@ from eventsourcing.domain import event
 from services.commission.benefits.entitlement.values import get_payment_outcomes_stream_id
 from services.commission.payments.outcome.commands import LineOutcome, PaymentOutcome
 from services.commission.payments.outcome.refusals import OutcomeDateTooEarly
+from shared.case.money.bank_documents import identify_bank_document
 from shared.contracts.personal import Personal
 from shared.contracts.sensitive import DataOwner
 from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
@@ -77,8 +78,8 @@ class PaymentOutcomes(Aggregate):
         earlier = self.list_outcomes(order)
         if earlier and earlier[-1].outcome == report.outcome and not is_overruled:
             return True
-        known = {(recorded.outcome, recorded.on, recorded.reference) for recorded in earlier}
-        return (report.outcome, report.on, report.reference or None) in known
+        known = {(recorded.outcome, recorded.on, identify_bank_document(recorded.reference)) for recorded in earlier}
+        return (report.outcome, report.on, identify_bank_document(report.reference)) in known
 
     def record_outcome(self, order: str, report: LineOutcome, agency: str, at: datetime) -> None:
         """Record a line's new outcome. Raises OutcomeDateTooEarly if it is dated before the previous one."""

@@ -17,6 +17,7 @@ from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.contracts.recalculations import BenefitRecalculated
+from shared.contracts.sensitive import SensitiveModel
 from shared.contracts.takeover import BenefitTakenOver
 from shared.contracts.topics import collect_event_names
 from shared.identity.roles import Role
@@ -30,7 +31,7 @@ from shared.web.read_your_writes import wait_for_consistency_token
 CREATE_TABLE_SQL = """create table {table}(
   subject text not null, provider text not null, application uuid not null, key uuid not null, person uuid not null,
   changed_at timestamptz, repeated_at timestamptz, undone_at timestamptz, departed_at timestamptz,
-  raised_at timestamptz, account uuid, sealed_account text, sealed_name text
+  raised_at timestamptz, surplus_at timestamptz, account uuid, sealed_account text, sealed_name text
 );
 create index on {table}(subject);
 create index on {table}(person);
@@ -39,6 +40,7 @@ create index on {table}(provider, repeated_at desc, key) where repeated_at is no
 create index on {table}(provider, undone_at desc, key) where undone_at is not null;
 create index on {table}(provider, departed_at desc, key) where departed_at is not null;
 create index on {table}(provider, raised_at desc, key) where raised_at is not null;
+create index on {table}(provider, surplus_at desc, key) where surplus_at is not null;
 create index on {table}(account, person) where account is not null;
 create trigger note_shared_accounts after insert on {table} referencing new table as added
   for each statement execute function public.note_shared_accounts()"""
@@ -53,6 +55,7 @@ RELEVANT_EVENT_NAMES = frozenset(
         "ContractBalanceChanged",
         "PaymentReturnCancelled",
         "BenefitRecalculated",
+        "MoneyReturned",
     }
 )
 """`ApplicationDetermined` may depart from a calculation. Earlier releases also published nothing else for an account."""
@@ -66,7 +69,7 @@ APPLICANTS_SQL = """select subject, data::jsonb ->> 'provider' as provider,
   from events where subject = any($1::text[]) and type = 'ApplicationRegistered'"""
 ENTITLEMENT_EVENTS_SQL = """select stream, type, data, at from events where stream = any($1::text[])
   and type in ('entitlement.account-named', 'entitlement.details-set', 'entitlement.sent-back', 'entitlement.paid',
-    'entitlement.sent-back-undone')
+    'entitlement.sent-back-undone', 'entitlement.returned')
   order by stream, version"""
 RECIPIENTS_SQL = """select application, key from views.payment_review
   where provider = $1 and {time} is not null order by {time} desc, key limit $2 offset $3"""
@@ -75,6 +78,7 @@ REPEATED_PAYMENTS_SQL = RECIPIENTS_SQL.format(time="repeated_at")
 UNDONE_RETURNS_SQL = RECIPIENTS_SQL.format(time="undone_at")
 DEPARTURES_SQL = RECIPIENTS_SQL.format(time="departed_at")
 RAISES_SQL = RECIPIENTS_SQL.format(time="raised_at")
+SURPLUSES_SQL = RECIPIENTS_SQL.format(time="surplus_at")
 SHARED_ACCOUNTS_SQL = """select account, people from shared_accounts shared, lateral (
     select count(distinct person) as people from views.payment_review where account = shared.account
   ) holders where provider = $1 and people > 1 order by people desc, account limit $2 offset $3"""
@@ -91,6 +95,10 @@ class StoredEvent(NamedTuple):
     data: str
     at: datetime
     meta: str = "{}"
+
+
+class StoredRepayment(SensitiveModel):
+    surplus: str | None = None
 
 
 class Payee(NamedTuple):
@@ -165,6 +173,8 @@ def _iter_findings(payee: Payee, events: list[StoredEvent], provider: str, keys:
         yield {"departed_at": decisions[-1].at}
     if raised_at := _find_time_of_last_raise(events, keys):
         yield {"raised_at": raised_at}
+    if surplus_at := max((event.at for event in events if _is_repayment_with_surplus(event, keys)), default=None):
+        yield {"surplus_at": surplus_at}
     sealed_by_digest, key_id = {}, derive_provider_encryption_key_id(provider)
     for account in (payee.listed.get("account"), *map(_find_entered_account, events)):
         if account and (iban := keys.open(payee.person, account["sealed"])):
@@ -199,6 +209,14 @@ def _is_return_undone_by_official(event: StoredEvent, keys: KeyRing) -> bool:
     return event.type == "entitlement.sent-back-undone"
 
 
+def _is_repayment_with_surplus(event: StoredEvent, keys: KeyRing) -> bool:
+    if event.type == "ContractBalanceChanged" and from_json(event.data)["cause"] == "repaid":
+        return bool(ContractBalanceChanged.model_validate_json(event.data, context=keys).sum)
+    if event.type == "entitlement.returned":
+        return StoredRepayment.model_validate_json(event.data, context=keys).surplus is not None
+    return False
+
+
 def _find_entered_account(event: StoredEvent) -> SealedValue | None:
     """Return the account that the event gives. A correction counts only once `PaymentDetailsChanged` follows it."""
     account: SealedValue | None = None
@@ -220,7 +238,7 @@ PAYMENT_REVIEW_PROJECTION = Projection(
     load_review_context,
     project_review,
     person_column="person",
-    fold_version=4,
+    fold_version=5,
 )
 
 

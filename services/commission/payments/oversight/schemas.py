@@ -1,7 +1,8 @@
 """The response schema of the head's review of payments: changed and shared accounts, repeats and undone returns."""
 
 from collections import Counter
-from datetime import date
+from collections.abc import Iterator
+from datetime import date, datetime
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
@@ -24,6 +25,7 @@ from shared.case.money.recalculations import iter_raises
 from shared.case.people.officials import load_official_name
 from shared.case.takeover import ImportResponse, list_imports
 from shared.contracts.commission import ApplicationDetermined
+from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
@@ -106,6 +108,21 @@ class RaiseFinding(ReviewedRecipient):
     raises: list[RaiseResponse]
 
 
+class SurplusResponse(BaseModel):
+    """A repayment of `sum` tenge, of which `surplus` was not owed and is paid back."""
+
+    at: AwareDatetime
+    by: str | None
+    sum: str
+    surplus: str
+
+
+class SurplusFinding(ReviewedRecipient):
+    """A recipient for whom an official has recorded more than was owed."""
+
+    repayments: list[SurplusResponse]
+
+
 class PaymentReviewResponse(BaseModel):
     """One page of the review of suspicious payments. `more` is true if any of its lists continues on the next page."""
 
@@ -115,6 +132,7 @@ class PaymentReviewResponse(BaseModel):
     undone_returns: list[ReviewedRecipient] = Field(description="An official made a returned payment count again")
     departures: list[DepartureFinding]
     raised_benefits: list[RaiseFinding]
+    surpluses: list[SurplusFinding]
     imports: list[ImportResponse] = Field(
         description="Imports of old work, which create claims. Only on the first page"
     )
@@ -124,14 +142,14 @@ class PaymentReviewResponse(BaseModel):
     def list_applications(self) -> set[UUID]:
         sharing = (recipient for finding in self.shared_accounts for recipient in finding.recipients)
         named = (*self.changed_accounts, *self.repeated_payments, *self.undone_returns, *self.departures, *sharing)
-        return {recipient.application for recipient in (*named, *self.raised_benefits)}
+        return {recipient.application for recipient in (*named, *self.raised_benefits, *self.surpluses)}
 
 
 async def build_review_of_suspicious_payments(
     work: UnitOfWork, provider: str, page: int, language: Language
 ) -> PaymentReviewResponse:
     skip, size = (page - 1) * SUSPICIOUS_PAYMENTS_PER_PAGE, SUSPICIOUS_PAYMENTS_PER_PAGE
-    changed, repeated, undone, departed, raised = [
+    changed, repeated, undone, departed, raised, surpluses = [
         await projections.query_recipients_with_suspicious_payments(work, sql, provider, size + 1, skip)
         for sql in (
             projections.CHANGED_PAYMENT_DETAILS_SQL,
@@ -139,6 +157,7 @@ async def build_review_of_suspicious_payments(
             projections.UNDONE_RETURNS_SQL,
             projections.DEPARTURES_SQL,
             projections.RAISES_SQL,
+            projections.SURPLUSES_SQL,
         )
     ]
     shared = await projections.query_shared_accounts(work, provider, size + 1, skip)
@@ -155,9 +174,10 @@ async def build_review_of_suspicious_payments(
         ],
         departures=[await _build_departure_finding(work, application, language) for application, _ in departed[:size]],
         raised_benefits=[await _build_raise_finding(work, application) for application, _ in raised[:size]],
+        surpluses=[await _build_surplus_finding(work, *found) for found in surpluses[:size]],
         imports=await list_imports(work, provider) if page == 1 else [],
         page=page,
-        more=any(len(findings) > size for findings in (changed, repeated, undone, departed, raised, shared)),
+        more=any(len(findings) > size for findings in (changed, repeated, undone, departed, raised, surpluses, shared)),
     )
 
 
@@ -203,6 +223,28 @@ async def _build_raise_finding(work: UnitOfWork, application: UUID) -> RaiseFind
             )
         )
     return RaiseFinding(**dict(_describe_recipient(case, None)), raises=raises)
+
+
+async def _build_surplus_finding(work: UnitOfWork, application: UUID, key: UUID) -> SurplusFinding:
+    case = await load_case(work, application)
+    entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(key))
+    repayments = [
+        SurplusResponse(
+            at=at.astimezone(case.calendar.zone), by=await load_official_name(work, by), sum=repaid, surplus=surplus
+        )
+        for at, by, repaid, surplus in _iter_surpluses(case, entitlement)
+    ]
+    return SurplusFinding(**dict(_describe_recipient(case, entitlement)), repayments=repayments)
+
+
+def _iter_surpluses(case: Case, entitlement: Entitlement | None) -> Iterator[tuple[datetime, UUID | None, str, str]]:
+    for one in entitlement.recorded_repayments if entitlement else ():
+        if one.surplus:
+            yield one.at, one.by, f"{one.sum:.2f}", f"{one.surplus:.2f}"
+    for event in sorted(case.events.values(), key=lambda event: event.version):
+        match event.body:
+            case ContractBalanceChanged(cause="repaid", sum=surplus, movement=movement) if surplus and movement:
+                yield event.at, event.author, movement.sum, surplus
 
 
 async def _build_changed_account_finding(

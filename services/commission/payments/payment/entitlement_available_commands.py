@@ -16,7 +16,12 @@ from services.commission.benefits.entitlement.payout import (
     describe_payouts,
 )
 from services.commission.benefits.entitlement.rebalancing import calculate_error_of_earlier_release, needs_correction
-from services.commission.benefits.entitlement.refusals import BenefitAlreadyStopped, ReturnAlreadyRecorded
+from services.commission.benefits.entitlement.refusals import (
+    BenefitAlreadyStopped,
+    RepaymentAlreadyRecorded,
+    RepaymentExceedsDebt,
+    ReturnAlreadyRecorded,
+)
 from services.commission.benefits.entitlement.values import SentPayment
 from services.commission.benefits.stop import api as circumstances
 from shared.case.case import Case
@@ -24,7 +29,7 @@ from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benef
 from shared.texts.amounts import format_money
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import Language
-from shared.web.available_commands.fields import text_field
+from shared.web.available_commands.fields import checkbox_field, text_field
 from shared.web.available_commands.offer import CandidateCommand
 
 NUMBER_CHOICE_SCHEMA = text_field(send_blank=True)
@@ -167,15 +172,18 @@ def _offer_repayment_commands(chain: BenefitChain, entitlement: Entitlement) -> 
             {"voluntary": True},
             example={"sum": "0.01", "voluntary": True},
             schema=reference,
+            omitted_fields=("surplus_confirmed",),
             summary_values={"kept_sum": f"{kept:.2f}"},
         )
-    if entitlement.overpaid_amount:
-        yield CandidateCommand(
-            "record-return",
-            api.record_repayment,
-            path_params,
-            example={"sum": "0.01"},
-            schema=reference,
+    if entitlement.overpaid_amount or entitlement.sent_payments or entitlement.withheld_sums:
+        question = {"surplus_confirmed": checkbox_field(is_optional=True, shown_after=RepaymentExceedsDebt)}
+        yield replace(
+            CandidateCommand("record-return", api.record_repayment, path_params)
+            if entitlement.overpaid_amount
+            else CandidateCommand("record-surplus", api.record_repayment, path_params),
+            example={"sum": "0.01", "reference": "–", "surplus_confirmed": True},
+            example_refusals=(RepaymentAlreadyRecorded,),
+            schema=reference | question,
             omitted_fields=("voluntary",),
         )
     if repayments:
