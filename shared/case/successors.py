@@ -133,3 +133,9 @@ def calculate_increase_over_earlier_grants(case: Case, granted: str) -> str:
     held = case.registered.held
     earlier = held and (held.contracted if case.procedure.awards_sum else held.sum)
     return f"{max(Decimal(granted) - Decimal(earlier), Decimal(0)):.2f}" if earlier else granted
+
+
+def calculate_guaranteed_increase(case: Case) -> Decimal:
+    """Return the part of the sum that a successor must get which no signed contract covers."""
+    held = case.registered.held
+    return Decimal(calculate_increase_over_earlier_grants(case, held.sum) if held and held.sum else 0)

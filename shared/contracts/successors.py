@@ -42,12 +42,14 @@ class DecisionCancelled(CaseFact):
 
     The case stays ended, and what it granted goes on until the successor is decided. `number` is the successor's.
     `complaint` identifies the applicant's complaint, and is null if the head cancelled a refusal unasked.
+    `is_call_limited` is true if the money of the case's call was limited at that time.
     """
 
     successor: UUID
     number: str
     complaint: UUID | None = None
     reason: Personal | None = None
+    is_call_limited: bool = False
 
 
 class GrantReplaced(BenefitEvent):

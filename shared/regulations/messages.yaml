@@ -321,9 +321,9 @@ demand-lifted:
 contract-closed-for-revocation:
   title: {kk: "Шарт жабылды", ru: "Договор закрыт", en: "The contract is closed"}
   text:
-    kk: "Гранттың күші жойылғандықтан, оған енді қол қоюға болмайды."
-    ru: "Подписать его больше нельзя, так как грант отменён."
-    en: "It can no longer be signed, because the grant is cancelled."
+    kk: "Оң шешімнің күші жойылғандықтан, оған енді қол қоюға болмайды."
+    ru: "Подписать его больше нельзя, так как положительное решение отменено."
+    en: "It can no longer be signed, because the decision in your favour is cancelled."
 announcement-delivered:
   values: ["told_at:day", "until:instant"]
   title: {kk: Қарсылық білдіру мерзімі нақтыланды, ru: Уточнён срок для возражения, en: Your time to object was confirmed}
@@ -353,17 +353,17 @@ approve-protocol-granted:
   values: [number, body, ground, reasons, protocol, "protocol_day:day", awarded, requested, points, place]
   title: {kk: Оң шешім қабылданды, ru: Принято положительное решение, en: A positive decision was taken}
   text:
-    kk: "{body} грант беру туралы шешім қабылдады. Жинаған балыңыз: {points}, алған орныңыз: {place}. Бөлінген сома: {awarded} теңге (сұралғаны: {requested} теңге). Хаттама: {protocol_day:day}, № {protocol}. Өтініш нөмірі: {number}."
-    ru: "Принято решение предоставить вам грант. Ваши баллы: {points}, место: {place}. Выделенная сумма: {awarded} тенге (запрошено: {requested} тенге). Решение принял орган: {body}. Протокол от {protocol_day:day} № {protocol}. Номер заявления: {number}."
-    en: "It was decided to give you the grant. Your points: {points}, place: {place}. Sum granted: {awarded} tenge (requested: {requested} tenge). Decided by: {body}. Protocol of {protocol_day:day}, no. {protocol}. Number of the application: {number}."
+    kk: "{body} өтінішіңізді қанағаттандыру туралы шешім қабылдады. Жинаған балыңыз: {points}, алған орныңыз: {place}. Бөлінген сома: {awarded} теңге (сұралғаны: {requested} теңге). Хаттама: {protocol_day:day}, № {protocol}. Өтініш нөмірі: {number}."
+    ru: "Принято решение удовлетворить ваше заявление. Ваши баллы: {points}, место: {place}. Выделенная сумма: {awarded} тенге (запрошено: {requested} тенге). Решение принял орган: {body}. Протокол от {protocol_day:day} № {protocol}. Номер заявления: {number}."
+    en: "Your application was approved. Your points: {points}, place: {place}. Sum granted: {awarded} tenge (requested: {requested} tenge). Decided by: {body}. Protocol of {protocol_day:day}, no. {protocol}. Number of the application: {number}."
   sms: *decision-sms
 approve-protocol-refused:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
   title: {kk: Бас тарту туралы дәлелді жауап, ru: Мотивированный ответ об отказе, en: Refusal with its reasons}
   text:
-    kk: "{body} грант беруден бас тарту туралы шешім қабылдады. Хаттама: {protocol_day:day}, № {protocol}. Өтініш нөмірі: {number}. Негізі: {ground}. Себептері: {reasons}"
-    ru: "Вам отказано в предоставлении гранта. Решение принял орган: {body}. Протокол от {protocol_day:day} № {protocol}. Номер заявления: {number}. Основание: {ground}. Причины: {reasons}"
-    en: "You were refused the grant. Decided by: {body}. Protocol of {protocol_day:day}, no. {protocol}. Number of the application: {number}. Ground: {ground}. Reasons: {reasons}"
+    kk: "{body} өтінішіңізді қанағаттандырудан бас тарту туралы шешім қабылдады. Хаттама: {protocol_day:day}, № {protocol}. Өтініш нөмірі: {number}. Негізі: {ground}. Себептері: {reasons}"
+    ru: "В удовлетворении вашего заявления отказано. Решение принял орган: {body}. Протокол от {protocol_day:day} № {protocol}. Номер заявления: {number}. Основание: {ground}. Причины: {reasons}"
+    en: "Your application was refused. Decided by: {body}. Protocol of {protocol_day:day}, no. {protocol}. Number of the application: {number}. Ground: {ground}. Reasons: {reasons}"
   sms: *decision-sms
 determine-granted:
   values: [number, body, ground, reasons, protocol, "protocol_day:day", what, sum, months, reckoning, limit, goods, last, renew, awarded, requested, points, place]
@@ -449,11 +449,11 @@ grant-owed:
     ru: "Долг: {sum} тенге. Как его вернуть, узнайте в учреждении. Пока рассматривается жалоба на отмену, его не требуют."
     en: "The debt is {sum} tenge. Ask the department how to repay it. It is not collected while a complaint about a cancellation is open."
 grant-restored:
-  title: {kk: "Грант қалпына келтірілді", ru: "Грант восстановлен", en: "Your grant is restored"}
+  title: {kk: "Шарт қалпына келтірілді", ru: "Договор восстановлен", en: "Your contract is restored"}
   text:
-    kk: "Шарт қайтадан күшінде. Грантты қайтарудың қажеті жоқ."
-    ru: "Договор снова действует. Возвращать грант не нужно."
-    en: "The contract is in force again. You do not have to repay the grant."
+    kk: "Шарт қайтадан күшінде. Оның күші жойылғаны үшін ештеңе қайтарудың қажеті жоқ."
+    ru: "Договор снова действует. Из-за его отмены ничего возвращать не нужно."
+    en: "The contract is in force again. You do not have to repay anything because of its cancellation."
 payment-held:
   title: {kk: Төлем үшін банк шотыңыз қажет, ru: Для выплаты нужен ваш счёт, en: Your bank account is needed for the payment}
   text:
@@ -668,9 +668,9 @@ result-contract:
   values: [number, body, ground, reasons, protocol, "protocol_day:day", registered, awarded, requested, points, place]
   title: {kk: Нәтиже берілді, ru: Результат выдан, en: The result is issued}
   text:
-    kk: "Сізге грант беру туралы шарт берілді. Жинаған балыңыз: {points}, алған орныңыз: {place}. Бөлінген сома: {awarded} теңге (сұралғаны: {requested} теңге). Хаттама: {protocol_day:day}, № {protocol}. Тіркеу нөмірі: {registered}."
-    ru: "Вам выдан договор о предоставлении гранта. Ваши баллы: {points}, место: {place}. Выделенная сумма: {awarded} тенге (запрошено: {requested} тенге). Протокол от {protocol_day:day} № {protocol}. Регистрационный номер: {registered}."
-    en: "The grant contract was issued to you. Your points: {points}, place: {place}. Sum granted: {awarded} tenge (requested: {requested} tenge). Protocol of {protocol_day:day}, no. {protocol}. Number in the register: {registered}."
+    kk: "Сізге шарт берілді. Жинаған балыңыз: {points}, алған орныңыз: {place}. Бөлінген сома: {awarded} теңге (сұралғаны: {requested} теңге). Хаттама: {protocol_day:day}, № {protocol}. Тіркеу нөмірі: {registered}."
+    ru: "Вам выдан договор. Ваши баллы: {points}, место: {place}. Выделенная сумма: {awarded} тенге (запрошено: {requested} тенге). Протокол от {protocol_day:day} № {protocol}. Регистрационный номер: {registered}."
+    en: "The contract was issued to you. Your points: {points}, place: {place}. Sum granted: {awarded} tenge (requested: {requested} tenge). Protocol of {protocol_day:day}, no. {protocol}. Number in the register: {registered}."
   sms: *decision-sms
 result-extract:
   values: [number, body, ground, reasons, protocol, "protocol_day:day", registered, awarded, requested, points, place]
@@ -756,12 +756,12 @@ withdrawal-declined-contract:
   values: ["asked_at:instant", "shut_at:instant"]
   title: {kk: Өтінішті кері қайтарып алуға болмайды, ru: Отозвать заявление уже нельзя, en: The application can't be withdrawn any more}
   text:
-    kk: "Сұрау уақыты: {asked_at:instant}. Кері қайтарып алу мүмкіндігі аяқталған уақыт: {shut_at:instant}. Грант беру туралы шарттан бас тартуға әлі де болады."
-    ru: "Время запроса: {asked_at:instant}. Возможность отзыва закончилась: {shut_at:instant}. От договора о предоставлении гранта ещё можно отказаться."
-    en: "Requested at: {asked_at:instant}. Withdrawal was possible until: {shut_at:instant}. The grant contract can still be declined."
+    kk: "Сұрау уақыты: {asked_at:instant}. Кері қайтарып алу мүмкіндігі аяқталған уақыт: {shut_at:instant}. Шарттан бас тартуға әлі де болады."
+    ru: "Время запроса: {asked_at:instant}. Возможность отзыва закончилась: {shut_at:instant}. От договора ещё можно отказаться."
+    en: "Requested at: {asked_at:instant}. Withdrawal was possible until: {shut_at:instant}. The contract can still be declined."
 contract-drawn:
   values: [digest, "due:instant", parties, place]
-  title: {kk: Грант беру туралы шарт дайын, ru: Договор о предоставлении гранта подготовлен, en: The grant contract is ready}
+  title: {kk: Шарт дайын, ru: Договор подготовлен, en: The contract is ready}
   text:
     kk: "Шартты оқып, қол қоюға болады. Қол қою мерзімінің соңы: {due:instant}. Қол қойылатын орын: {place}. Тараптар: {parties}."
     ru: "Договор можно прочитать и подписать. Срок подписания истекает: {due:instant}. Где подписать: {place}. Стороны: {parties}."
@@ -771,7 +771,7 @@ contract-drawn:
     ru: "{number}: по вашему заявлению нужно подписать документ. Крайний срок: {due}. Тел. {phone}"
     en: "{number}: a document in your case needs your signature. Deadline: {due}. Tel. {phone}"
 contract-signed:
-  title: {kk: Грант беру туралы шарт күшіне енді, ru: Договор о предоставлении гранта вступил в силу, en: The grant contract is in force}
+  title: {kk: Шарт күшіне енді, ru: Договор вступил в силу, en: The contract is in force}
   text:
     kk: "Шартқа барлық тарап қол қойды. Соңғы қол қойылған уақыт: {at:instant}."
     ru: "Договор подписали все стороны. Последняя подпись поставлена: {at:instant}."

@@ -191,12 +191,15 @@ class Competition:
         assert closed.is_success, closed.text
         return sitting
 
-    async def finish(self, sitting: str) -> None:
-        """Sign and approve the protocol, and tell every applicant."""
+    async def approve_protocol(self, sitting: str) -> None:
         digest = await self.office.draft_protocol(sitting)
         for member in JURY[1:]:
             await self.office.post_ok(member, f"/sittings/{sitting}/protocol/signatures", digest=digest)
         await self.office.post_ok(ASEL, f"/sittings/{sitting}/protocol/approval", digest=digest)
+
+    async def finish(self, sitting: str) -> None:
+        """Sign and approve the protocol, and tell every applicant."""
+        await self.approve_protocol(sitting)
         for row in (await self.get_ranking(sitting))["rows"]:
             await self.office.notify_applicant(UUID(row["application"]), row["outcome"])
 

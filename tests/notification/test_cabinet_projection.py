@@ -211,7 +211,7 @@ class TestContractMessage:
         *_, notice, contract = (await harness.cabinet_state(story, "ru", harness.clock.at))["messages"]
         assert (notice["template"], notice["at"]) == ("approve-protocol-granted", contract["at"])
         assert notice["text"] == (
-            "Принято решение предоставить вам грант. Решение принял орган: Конкурсная комиссия."
+            "Принято решение удовлетворить ваше заявление. Решение принял орган: Конкурсная комиссия."
             " Протокол от 5 декабря 2019\u202fг. № 7. Номер заявления: KRG/2019/000001."
         )
         # 10 working days from 9 December, 16 and 17 were holidays: Wednesday 25 December

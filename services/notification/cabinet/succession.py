@@ -77,7 +77,8 @@ def select_message_about_cancelled_decision(case: Case, body: CaseFact) -> tuple
         case DecisionCancelled(number=number, reason=reason):
             is_refusal = case.progress.ended is None or case.progress.ended.outcome == "refused"
             reasons = {"reasons": reason.text} if reason else {}
-            is_held = case.progress.ended and (case.procedure.people or find_grant_already_awarded_to_applicant(case))
+            kept = find_grant_already_awarded_to_applicant(case, is_call_limited=body.is_call_limited)
+            is_held = case.progress.ended and (case.procedure.people or kept)
             kind = "refusal" if is_refusal else "grant" if is_held else "lapsed-grant"
             return f"{kind}-cancelled", {"successor": number, **reasons}
         case AnyRegistered(predecessors=[*_, earlier], held=held):

@@ -51,11 +51,12 @@ class ShorterThanBefore(Refused):
     param_names = ("last",)
 
 
-def find_grant_already_awarded_to_applicant(case: Case) -> HeldGrant | None:
+def find_grant_already_awarded_to_applicant(case: Case, *, is_call_limited: bool = False) -> HeldGrant | None:
     """Return what the applicant was granted in this ended case or in earlier cases of the same application, or None.
 
     A successor case may not give less. That also holds for a grant whose contract was never signed, unless applicants
-    compete for the money, which may then have gone to another applicant.
+    compete for the money, which may then have gone to another applicant. The case's edition does not show a limit
+    that its call got later, so `is_call_limited` says that.
     """
     earlier, decision, ended = case.registered.held, find_last_decision(case), case.progress.ended
     if ended is None:
@@ -65,7 +66,7 @@ def find_grant_already_awarded_to_applicant(case: Case) -> HeldGrant | None:
     is_unsigned = ended.outcome in CASE_OUTCOMES_WITHOUT_CONTRACT
     if (
         (is_unsigned or not is_granted)
-        and _do_applicants_compete_for_money(case)
+        and (is_call_limited or _do_applicants_compete_for_money(case))
         and not (is_closed_after_successful_complaint(case) or find_revocation_that_closed_contract(case))
     ):
         return earlier.model_copy(update={"sum": earlier.contracted}) if earlier and earlier.is_in_force else None

@@ -31,9 +31,9 @@ commands:
   decline-contract:
     title: {kk: "Шарттан бас тарту", ru: "Отказаться от договора", en: "Decline the contract"}
     effect:
-      kk: Грант берілмейді, іс жабылады.
-      ru: Грант выдан не будет, дело закроется.
-      en: There will be no grant, and the case is closed.
+      kk: Шарт жасалмайды, іс жабылады.
+      ru: Договор заключён не будет, дело закроется.
+      en: There will be no contract, and the case is closed.
     done: {kk: "Шарттан бас тарту жазылды", ru: "Отказ от договора записан", en: "The contract is declined"}
   close-case:
     title: {kk: "Істі шартсыз жабу", ru: "Закрыть дело без договора", en: "Close the case without a contract"}

@@ -1,6 +1,6 @@
 in-progress: {kk: Қаралуда, ru: На рассмотрении, en: Under consideration}
-contract: {kk: Грант беру туралы шарт жасалды, ru: Договор о предоставлении гранта заключён, en: The grant contract is concluded}
-contract-issued: {kk: Грант беру туралы шарт берілді, ru: Выдан договор о предоставлении гранта, en: The grant contract is issued}
+contract: {kk: Шарт жасалды, ru: Договор заключён, en: The contract is concluded}
+contract-issued: {kk: Шарт берілді, ru: Договор выдан, en: The contract is issued}
 extract: {kk: Хаттамадан үзінді берілді, ru: Выдана выписка из протокола, en: The protocol extract is issued}
 assistance: {kk: Көмек тағайындалды, ru: Помощь назначена, en: Assistance granted}
 decision: {kk: Қызмет көрсету туралы шешім қабылданды, ru: Услуга оказана, en: The service was granted}

@@ -262,6 +262,30 @@ async def test_voting_bodys_call_counts_the_cases_that_were_filed_before_its_mon
     assert await office.post_refused(FARIDA, closing, reasons="-") == "call-money-exceeded"
 
 
+async def test_limit_that_is_set_after_a_won_complaint_does_not_refuse_the_guaranteed_sum(
+    competition: Competition,
+) -> None:
+    office, procedure = competition.office, competition.edition["procedure"]
+    del procedure["body"]["scores"], procedure["calls"]["announced"][0]["tenge"]
+    await competition.publish(code="autumn")
+
+    async def grant(application: UUID) -> None:
+        sitting = await competition.begin_sitting(application)
+        await office.discuss_item(sitting, application)
+        for member in JURY:
+            await office.post_ok(member, f"/sittings/{sitting}/items/{application}/votes", choice="for")
+        await office.post_ok(FARIDA, f"/sittings/{sitting}/items/{application}/decision", reasons="-")
+        await competition.approve_protocol(sitting)
+        await office.notify_applicant(application, "granted")
+
+    await grant(first := await competition.apply("1000000.00"))
+    await office.post_ok(first, f"/contracts/{first}/decline")
+    successor = await competition.satisfy_complaint(first)
+    await competition.publish(tenge="400000")
+    await grant(successor)
+    assert (await office.get_json(HEAD, f"/calls/{competition.procedure}/autumn"))["reserved"] == "1000000.00"
+
+
 async def test_voting_bodys_call_without_money_limits_no_grant(competition: Competition) -> None:
     office, procedure = competition.office, competition.edition["procedure"]
     del procedure["body"]["scores"], procedure["calls"]["announced"][0]["tenge"]

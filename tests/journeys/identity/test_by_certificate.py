@@ -86,7 +86,7 @@ async def test_first_demo_case_signs_with_certificates_and_is_printed_to_its_end
     await demo_commands._play_initial_example_case(installation.url, installation.home, Console(file=terminal))
     printed = terminal.getvalue().strip()
     assert "06.12.2019 10:00  ✓ " in printed  # the chair approves the protocol
-    assert printed.endswith("The grant contract is concluded")
+    assert printed.endswith("The contract is concluded")
 
 
 @pytest.mark.exhaustive

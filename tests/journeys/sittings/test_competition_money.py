@@ -56,6 +56,22 @@ async def test_decliner_who_complains_is_promised_no_sum(installation: Installat
     assert "lapsed-grant-cancelled" in await list_templates(winner, declined)
 
 
+async def test_decliner_is_promised_no_sum_once_a_voted_calls_money_is_limited(installation: Installation) -> None:
+    edition = json.loads(build_competition("limited-later").text)
+    del edition["procedure"]["body"]["scores"], edition["procedure"]["calls"]["announced"][0]["tenge"]
+    call = await Call.open(installation, parse_edition(canonical(edition)))
+    winner = await call.apply(amount="1000000")
+    steps = ("sit", "vote", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "notify", "decline")
+    await winner.play(
+        {"do": "convene", "at": "2026-03-16 10:00", "sitting": "2026-03-19 10:00"},
+        *({"do": step, "at": f"2026-03-19 1{hour}:00"} for hour, step in enumerate(steps)),
+    )
+    declined = winner.application
+    await call.publish_money("400000")
+    assert (await winner.cancel_on_complaint("2026-03-30 10:00"))["succession"]["least"] is None
+    assert "lapsed-grant-cancelled" in await list_templates(winner, declined)
+
+
 async def test_complaint_closes_the_waiting_contract_and_keeps_its_sum_for_the_successor(
     installation: Installation,
 ) -> None:

@@ -65,7 +65,7 @@ class CallBudget(Aggregate):
         `money`.
 
         Sums that are already reserved remain valid even if a later edition of the regulation lowers `money` below their
-        total. The applications in `kept` only take over or hold such a reserved sum, so they are not refused either.
+        total. The applications in `kept` hold a sum that a won complaint guarantees, so they are not refused either.
         """
         changed = {a: share for a, share in shares.items() if share != self.shares.get(a, ZERO_GRANT_SHARE)}
         total = self.calculate_total_granted(without=shares) + sum(share.sum for share in shares.values())

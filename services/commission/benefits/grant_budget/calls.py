@@ -14,7 +14,7 @@ from uuid import UUID
 from services.commission.benefits.entitlement.budget import GrantShare
 from services.commission.benefits.grant_budget.call_budget import CallBudget
 from services.commission.benefits.grant_budget.shares import (
-    find_applications_with_reserved_sums,
+    find_applications_with_guaranteed_sums,
     load_sums_taken_from_budget_by_case,
 )
 from shared.case.case import Case
@@ -161,7 +161,7 @@ async def record_granted_sums_in_call_budgets(
             continue
         budget = await load_call_budget(work, current, call_shares)
         money = None if may_overdraw else current.call.tenge
-        budget.set_granted_sums(call_shares, money, find_applications_with_reserved_sums(shares))
+        budget.set_granted_sums(call_shares, money, find_applications_with_guaranteed_sums(shares))
         if budget.shares:
             await work.load_person_keys([budget.key_id])
             work.save_aggregate(budget)

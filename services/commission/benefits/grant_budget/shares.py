@@ -11,7 +11,7 @@ from services.commission.benefits.entitlement.budget import ZERO_GRANT_SHARE, Gr
 from shared.case.award import is_money_grant_in_force, is_sitting_protocol_final
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.successors import get_contract_sum, is_closed_after_successful_complaint
+from shared.case.successors import calculate_guaranteed_increase, get_contract_sum, is_closed_after_successful_complaint
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -40,20 +40,15 @@ async def load_sums_taken_from_budget_by_case(work: UnitOfWork, cases: Iterable[
     return shares
 
 
-def find_applications_with_reserved_sums(shares: Mapping[Case, GrantShare]) -> set[UUID]:
-    """Return the applications whose sums are already reserved, and so need no check against the call's money limit.
+def find_applications_with_guaranteed_sums(shares: Mapping[Case, GrantShare]) -> set[UUID]:
+    """Return the applications whose sums the call's money limit cannot refuse.
 
-    These are cases that were closed after a successful complaint, and their successor cases if they take no larger sum.
+    These are cases that were closed after a successful complaint, and successors that take no more than they must get.
     """
-    kept = {
-        case.application: _get_sum_that_case_takes_from_budget(case).sum
-        for case in shares
-        if is_closed_after_successful_complaint(case)
-    }
-    return {*kept} | {
+    return {
         case.application
         for case, share in shares.items()
-        if (earlier := case.registered.anew_of) and share.sum <= kept.get(earlier, 0)
+        if is_closed_after_successful_complaint(case) or share.sum <= calculate_guaranteed_increase(case)
     }
 
 

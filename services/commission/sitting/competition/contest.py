@@ -32,6 +32,7 @@ from shared.case.award import is_decision_to_grant_in_force
 from shared.case.case import Case
 from shared.case.competition import find_competition_lot
 from shared.case.successors import (
+    calculate_guaranteed_increase,
     calculate_increase_over_earlier_grants,
     get_original_application_id,
     is_closed_after_successful_complaint,
@@ -83,8 +84,7 @@ class CompetitionEntry:
 
         It is the earlier grant minus the part that a signed contract already covers. For other applicants it is 0.
         """
-        held = self.case.registered.held
-        return Decimal(calculate_increase_over_earlier_grants(self.case, held.sum) if held and held.sum else 0)
+        return calculate_guaranteed_increase(self.case)
 
     def get_sum_if_winning(self, item: AgendaItem | None = None) -> str:
         """Return the sum in tenge that the application gets if it wins, or an empty string if the procedure grants no

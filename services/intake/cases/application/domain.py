@@ -152,6 +152,7 @@ class Application(Aggregate):
         complaint: UUID | None
         reason: Personal | None
         at: datetime
+        is_call_limited: bool = False
 
     @staticmethod
     def create_id(application: UUID) -> str:
@@ -281,10 +282,17 @@ class Application(Aggregate):
         self._apply_scan_removed(digest, self._wrap_as_personal_data(reason), at)
 
     def cancel_decision(
-        self, successor: UUID, number: str, complaint: UUID | None, reason: str | None, at: datetime
+        self,
+        successor: UUID,
+        number: str,
+        complaint: UUID | None,
+        reason: str | None,
+        at: datetime,
+        *,
+        is_call_limited: bool,
     ) -> None:
         self._apply_decision_cancelled(
-            successor, number, complaint, self._wrap_as_personal_data(reason) if reason else None, at
+            successor, number, complaint, self._wrap_as_personal_data(reason) if reason else None, at, is_call_limited
         )
 
     def _wrap_as_personal_data(self, text: str) -> Personal:
@@ -357,7 +365,13 @@ class Application(Aggregate):
 
     @event(DecisionCancelled)
     def _apply_decision_cancelled(
-        self, successor: UUID, number: str, complaint: UUID | None, reason: Personal | None, at: datetime
+        self,
+        successor: UUID,
+        number: str,
+        complaint: UUID | None,
+        reason: Personal | None,
+        at: datetime,
+        is_call_limited: bool,
     ) -> None: ...
 
     @event(WrongScanRemoved)

@@ -96,7 +96,12 @@ def _translate_event_that_completes_no_step(event: DomainEvent) -> Iterable[Publ
             yield WithdrawalRequested(happened_at=at, asked_through="chancellery", mistake=True, reason=reason)
         case Application.DecisionCancelled(successor=successor, number=number, complaint=complaint, reason=reason):
             yield DecisionCancelled(
-                happened_at=event.at, successor=successor, number=number, complaint=complaint, reason=reason
+                happened_at=event.at,
+                successor=successor,
+                number=number,
+                complaint=complaint,
+                reason=reason,
+                is_call_limited=event.is_call_limited,
             )
         case Application.WrongScanRemoved():
             yield DocumentRemoved(happened_at=event.at, digest=event.digest, reason=event.reason)

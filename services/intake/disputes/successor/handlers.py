@@ -25,8 +25,11 @@ from services.intake.disputes.successor.registration import build_successor_regi
 from services.intake.identity.account import accounts
 from services.intake.identity.account.notices import save_account
 from services.intake.numbers import issue_next_application_number
+from services.intake.regulations.act.calls import index_calls_by_code
 from shared.case.case import Case
+from shared.case.competition import find_call_for_applications
 from shared.case.disputes.revocation import find_standing_revocation
+from shared.case.loading import load_regulation_edition_contents
 from shared.case.money.payment_details import get_payment_details
 from shared.case.people.address import get_applicant_address
 from shared.case.refusals import StepTimeBeforePrerequisite
@@ -107,14 +110,25 @@ async def _cancel_decision_and_replace_case(
     number = await issue_next_application_number(
         work.store.pool, case.procedure.provider, case.calendar.to_local_date(at)
     )
-    registration = build_successor_registration(case, number, at, after_complaint=complaint is not None)
+    is_call_limited = await _is_call_limited(work, case)
+    registration = build_successor_registration(
+        case, number, at, after_complaint=complaint is not None, is_call_limited=is_call_limited
+    )
     successor = build_provisional_case(
         work, uuid5(case.application, "successor"), registration_to_integration_event(registration), case.published
     )
     await _register_replacement_case(work, case, successor, registration)
-    application.cancel_decision(successor.application, number, complaint, reason, at)
+    application.cancel_decision(successor.application, number, complaint, reason, at, is_call_limited=is_call_limited)
     work.save_aggregate(application)
     return successor
+
+
+async def _is_call_limited(work: UnitOfWork, case: Case) -> bool:
+    """Return whether the latest edition that announces the case's call limits its money."""
+    if not (case.procedure.awards_sum and (call := find_call_for_applications(case))):
+        return False
+    editions = [one for one in await load_regulation_edition_contents(work.store) if one.code == case.edition.code]
+    return bool(index_calls_by_code(editions).get(call.code, call).tenge)
 
 
 def _require_cancellable_decision(case: Case, *, on_complaint: bool) -> None:

@@ -20,7 +20,7 @@ from shared.contracts.successors import Predecessor
 
 
 def build_successor_registration(
-    case: Case, number: str, at: datetime, *, after_complaint: bool
+    case: Case, number: str, at: datetime, *, after_complaint: bool, is_call_limited: bool = False
 ) -> StoredApplicationRegistration:
     """Return the registration for the case that replaces `case`: a copy with all corrections, received at the time `at`."""
     registered = case.registered
@@ -44,7 +44,7 @@ def build_successor_registration(
                 Predecessor(application=case.application, number=registered.number),
             ),
             "after_complaint": after_complaint,
-            "held": find_grant_already_awarded_to_applicant(case),
+            "held": find_grant_already_awarded_to_applicant(case, is_call_limited=is_call_limited),
         }
     )
 

@@ -67,7 +67,7 @@ def check_call_codes_in_file(edition: RegulationEdition, earlier: Sequence[Regul
     Raise CallCodeAlreadyUsed if a new call reuses the code of a closed call, because the two would share one budget.
     Raise OpenedCallKeepsItsCode if a call that has opened gets a new code, because its budget would be awarded twice.
     """
-    known, calls, zone = _index_calls_by_code(earlier), list_calls_for_applications(edition), edition.act.zone
+    known, calls, zone = index_calls_by_code(earlier), list_calls_for_applications(edition), edition.act.zone
     codes = {call.code for call in calls}
     dropped = [last for last in (list_calls_for_applications(earlier[-1]) if earlier else ()) if last.code not in codes]
     for call in calls:
@@ -91,7 +91,7 @@ def check_announced_call_code(
     Raise CallCodeAlreadyUsed if another call has had this code. Raise OpenedCallKeepsItsCode if a call that has already
     opened is rescheduled under a new code.
     """
-    known = _index_calls_by_code(editions)
+    known = index_calls_by_code(editions)
     if call.code == instead or not _does_call_have_budget_or_ranking(editions[-1], call, known.get(call.code)):
         return
     if call.code in known:
@@ -100,7 +100,7 @@ def check_announced_call_code(
         raise OpenedCallKeepsItsCode(call=instead).attach_to_field("/code")
 
 
-def _index_calls_by_code(editions: Sequence[RegulationEdition]) -> dict[str, Call]:
+def index_calls_by_code(editions: Sequence[RegulationEdition]) -> dict[str, Call]:
     """Return the calls for applications of these editions by code. If several editions have a call, the last one is used."""
     return {call.code: call for edition in editions for call in list_calls_for_applications(edition)}
 
