@@ -26,6 +26,7 @@ from services.commission.decisions.review.available_commands import (
 )
 from services.commission.payments.contract.available_commands import offer_contract_money_commands
 from services.commission.payments.demand.available_commands import offer_to_lift_demands
+from services.commission.payments.order.replaced_lines import list_replaced_lines
 from services.commission.payments.payment.confirmation_commands import add_confirmation_commands
 from services.commission.payments.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payments.payment.list_available_commands import offer_recipient_list_commands
@@ -98,7 +99,8 @@ async def _offer_decision_and_benefit_commands(
     if entitlement:
         offers += await offer_to_undo_reductions(work, case, entitlement, language)
         payout = await plan_payout(work, case, entitlement, today)
-        offers += offer_entitlement_commands(await load_chain(work, case, entitlement), payout, language)
+        lines = await list_replaced_lines(work, case.registered.provider, entitlement)
+        offers += offer_entitlement_commands(await load_chain(work, case, entitlement), payout, lines, language)
     return offers + await offer_recalculation_and_review(work, case, today, language)
 
 

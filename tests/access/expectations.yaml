@@ -505,6 +505,7 @@ commission:
   POST /entitlements/{entitlement}/returns/undone: executor
   POST /entitlements/{entitlement}/sent-back: executor
   POST /entitlements/{entitlement}/sent-back/confirmation: executor
+  POST /entitlements/{entitlement}/arrival: executor
   POST /entitlements/{entitlement}/sent-back/undone: executor
   POST /entitlements/{entitlement}/stop: executor
   POST /entitlements/{entitlement}/write-offs: executor

@@ -33,13 +33,14 @@ def handle_event(since: date, client: AgencyClient, event: Json) -> None:
 
 
 def is_to_be_paid(line: Json) -> bool:
-    """A line that was sent back is due on a later order. Paying it here too would pay it twice. A stopped one is not due."""
-    return bool(line["number"]) and line.keys().isdisjoint({"outcome", "sent_back", "stopped"})
+    """A line that was sent back has been returned, or has a replaced account. A stopped one is not due."""
+    return bool(line["number"]) and line.keys().isdisjoint({"sent_back", "stopped"})
 
 
 def write_bank_file(client: AgencyClient, order: str) -> None:
     """Write the lines that are still to be paid. The file is named after the order, so no order gets two files."""
-    lines = [line for line in client.iter_items(order) if is_to_be_paid(line)]
+    unreported = [line for line in client.iter_items(order) if "outcome" not in line]
+    lines = [line for line in unreported if is_to_be_paid(line)]
     ORDERS_FOLDER.mkdir(exist_ok=True)
     path = ORDERS_FOLDER / f"{order.partition('/orders/')[2].replace('/', '-')}.csv"
     with path.open("w", encoding="utf-8", newline="") as file:
@@ -47,6 +48,9 @@ def write_bank_file(client: AgencyClient, order: str) -> None:
         writer.writeheader()
         writer.writerows({"order": order, **line, "name": escape_formula(line["name"])} for line in lines)
     print(f"{path}: lines to pay: {len(lines)}")
+    if skipped := [str(line["line"]) for line in unreported if not is_to_be_paid(line)]:
+        # Until they are reported, their money may count as sent, and so it goes on no later order.
+        print(f"{order}: lines skipped: {', '.join(skipped)}. Report each as returned, unless it was paid earlier.")
 
 
 def escape_formula(text: str) -> str:

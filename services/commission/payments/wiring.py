@@ -11,7 +11,7 @@ from services.commission.payments.journal import benefit_report_api
 from services.commission.payments.journal import checks_api as journal_checks_api
 from services.commission.payments.journal import domain as journal_domain
 from services.commission.payments.order import api as order_api
-from services.commission.payments.order import bank_table_api, takers
+from services.commission.payments.order import bank_table_api, replaced_lines, takers
 from services.commission.payments.outcome import domain as order_domain
 from services.commission.payments.oversight import api as oversight_api
 from services.commission.payments.oversight.projections import PAYMENT_REVIEW_PROJECTION
@@ -32,6 +32,7 @@ AREA = Area(
         confirmation_api.router,
         confirming.router,
         *order_api.ROUTERS,
+        replaced_lines.router,
         contract_api.router,
         demand_handlers.router,
         grants_api.router,

@@ -265,6 +265,15 @@ order-unreported: {kk: "Қазынашылық бұл төлемдер тура�
 line-sent-back: {kk: "Орындаушы ақшаның қайтарылғанын жазды", ru: "Исполнитель записал возврат денег", en: "An executor recorded a return"}
 line-account-replaced: {kk: "Шот ауыстырылған: әлі төленбесе, төлемеңіз", ru: "Счёт заменён: если ещё не выплачено, не выплачивать", en: "Account replaced: if still unpaid, not to be paid"}
 line-stopped: {kk: "Тоқтатылған: төленбеуі немесе қайтарылуы тиіс", ru: "Прекращено: не выплачивать или взыскать", en: "Stopped: not to be paid, or to be repaid"}
+replaced-lines: {kk: "Шоты ауыстырылған төлемдер: {0}", ru: "Выплаты, у которых заменён счёт: {0}", en: "Payments whose account was replaced: {0}"}
+replaced-line:
+  kk: "Шот тапсырма берілгеннен кейін ауыстырылды, сондықтан төлем орындалмаған болуы мүмкін. Банктен анықтаңыз. Орындалмаса, қайтарылғанын жазыңыз: ақша жаңа деректемелер бойынша жіберіледі. Орындалса, растаңыз."
+  ru: "Счёт заменили после выдачи поручения, поэтому выплату могли не сделать. Узнайте в банке. Если она не сделана, запишите возврат: деньги уйдут по новым реквизитам. Если сделана, подтвердите это."
+  en: "The account was replaced after the order was issued, so the payment may have been skipped. Ask the bank. If it was not made, record its return, and the money goes to the new details. If it was made, confirm that."
+replaced-line-for-payee:
+  kk: "Осыдан кейін деректемелеріңіз өзгерді, ал төлем туралы банк хабарлаған жоқ. Ақша түспесе, мекемеге хабарласыңыз."
+  ru: "После этого ваши реквизиты изменились, а банк о выплате не сообщил. Если деньги не пришли, обратитесь в учреждение."
+  en: "Your payment details changed afterwards, and the bank has not reported this payment. If the money has not reached you, tell the office."
 returns-contradicted: {kk: "Тексеруді қажет ететін қайтарулар: {0}", ru: "Возвраты, которые нужно проверить: {0}", en: "Returns to check: {0}"}
 return-contradicted:
   kk: "Төлем қайтты деп жазылған, ал қазынашылық оны төленді деп хабарлады. Қайтарудың күші жойылғанша немесе ол расталғанша алушыға ақша жіберілмейді."

@@ -56,6 +56,15 @@ commands:
     fields:
       payment: *payment
       reference: *reference
+  confirm-arrival:
+    title: {kk: "Бұрынғы шотқа төленгенін растау", ru: "Подтвердить выплату на прежний счёт", en: "Confirm payment to the previous account"}
+    effect:
+      kk: Осы төлемдердің бәрі орындалғанын банк құжаты бойынша тексеріңіз. Олар тексерілетін төлемдер тізімінен шығады және қайта жіберілмейді. Біреуі орындалмаса, алдымен оның қайтарылғанын жазыңыз.
+      ru: Проверьте по документу банка, что все эти выплаты сделаны. Они уйдут из списка на проверку и повторно отправлены не будут. Если какая-то не сделана, сначала запишите её возврат.
+      en: Check in the bank's document that all these payments were made. They leave the list of payments to check, and are not sent again. If one was not made, record its return first.
+    done: {kk: "Төлем расталды", ru: "Выплата подтверждена", en: "The payment is confirmed"}
+    fields:
+      lines: {title: {kk: "Төлемдер", ru: "Выплаты", en: "Payments"}}
   record-return:
     routine: true
     title: {kk: "Артық төленген ақша қайтарылды", ru: "Излишне выплаченное вернули", en: "Record a repayment"}
@@ -264,6 +273,9 @@ problems:
   return-not-contradicted:
     title: {kk: "Бұл қайтаруды растаудың қажеті жоқ", ru: "Этот возврат не нужно подтверждать", en: "This return needs no confirmation"}
     fix: {kk: "Қазынашылық төленді деп хабарлаған төлемді таңдаңыз.", ru: "Выберите выплату, которую казначейство считает выплаченной.", en: "Choose a payment that the treasury reports as paid."}
+  no-line-to-check:
+    title: {kk: "Растайтын төлем жоқ", ru: "Нет выплаты, которую нужно подтвердить", en: "No payment needs this confirmation"}
+    fix: {kk: "Бетті жаңартыңыз: төлемнің нәтижесі белгілі болған шығар.", ru: "Обновите страницу: возможно, результат выплаты уже известен.", en: "Reload the page: the payment may have got its outcome."}
   payment-awaits-check-of-return:
     title: {kk: "Қайтты деп жазылған төлемді қазынашылық төленді деп хабарлады", ru: "Казначейство считает выплаченной сумму, записанную как возврат", en: "The treasury reports a returned payment as paid"}
     detail: {kk: "Өтініш нөмірі: {number}.", ru: "Номер заявления: {number}.", en: "In application {number}."}

@@ -67,3 +67,33 @@ async def test_line_with_a_replaced_account_is_marked_until_it_is_reported(
     assert await read_marks(district, treasury) == (True, True)
     assert await treasury.report(name_pay_list(district), (1, "paid")) == []
     assert await read_marks(district, treasury) == (False, False)
+
+
+async def list_replaced_lines(district: District) -> list[tuple[str, str]]:
+    overview = await district.office.get_json(EXECUTOR, district.payments_path)
+    return [(line["sent_on"], line["sum"]) for line in overview["replaced_lines"]]
+
+
+@pytest.mark.parametrize("outcome", ["paid", "returned"])
+async def test_line_with_a_replaced_account_is_listed_until_it_is_reported(
+    district: District, listed: UUID, treasury: Treasury, outcome: str
+) -> None:
+    assert await list_replaced_lines(district) == []
+    await district.office.put(EXECUTOR, f"/entitlements/{listed}/account", iban=IBAN)
+    assert await list_replaced_lines(district) == [("2016-05-20", "120000.00")]
+    assert await treasury.report(name_pay_list(district), (1, outcome)) == []
+    assert await list_replaced_lines(district) == []
+
+
+async def test_executor_settles_a_line_with_a_replaced_account(
+    district: District, listed: UUID, treasury: Treasury
+) -> None:
+    office, path = district.office, f"/entitlements/{listed}"
+    assert await office.post_refused(EXECUTOR, f"{path}/arrival") == "no-line-to-check"
+    await office.put(EXECUTOR, f"{path}/account", iban=IBAN)
+    await office.post_ok(EXECUTOR, f"{path}/sent-back", month="2016-05-01", reason="-")
+    assert await list_replaced_lines(district) == [("2016-05-20", "60000.00")]
+    assert "confirm-arrival" in {one["name"] for one in await office.get_json(EXECUTOR, f"{path}/commands")}
+    await office.post_ok(EXECUTOR, f"{path}/arrival")
+    await office.put(EXECUTOR, f"{path}/account", iban=IBAN)
+    assert (await list_replaced_lines(district), await read_marks(district, treasury)) == ([], (True, True))

@@ -65,9 +65,9 @@ async def read_page(installation: Installation, reader: Client, path: str) -> st
     return (await open_path(installation, reader, path)).raise_for_status().text.replace("\N{NO-BREAK SPACE}", " ")
 
 
-async def run_connector(installation: Installation, agency: AddedAgency, folder: Path, *arguments: str) -> None:
+async def run_connector(installation: Installation, agency: AddedAgency, folder: Path, *arguments: str) -> str:
     credentials = {"client_id": agency.name, "client_secret": agency.client_secret}
-    await run_example("treasury.py", *arguments, http=installation.http, folder=folder, **credentials)
+    return await run_example("treasury.py", *arguments, http=installation.http, folder=folder, **credentials)
 
 
 async def test_payment_returned_twice_is_on_the_next_pay_list_once_and_then_paid(installation: Installation) -> None:
@@ -100,6 +100,35 @@ async def test_payment_returned_twice_is_on_the_next_pay_list_once_and_then_paid
         return [reading["ground"] for reading in readings if reading["agency"]] == ["Agreement 7 of 2026"] * 2
 
     await eventually(are_both_readings_shown)
+
+
+async def test_line_with_a_replaced_account_is_named_to_everybody_until_it_is_reported(
+    installation: Installation, tmp_path: Path
+) -> None:
+    case = await grant_benefit(installation, "sanatorium")
+    agency, treasury = await connect_agency(installation, "pay", procedures=[SHORT_PROCEDURE])
+    applicant, executor = await case.get_applicant_client(), await case.stage.get_client("executor")
+    account, provider = (
+        f"/api/commission/v1/entitlements/{case.application}/account",
+        case.stage.published.edition.procedure.provider,
+    )
+    await case.stage.move_demo_clock(case.parse_local_time("2015-12-10 10:00"))
+
+    async def read_warnings() -> list[bool]:
+        await installation.wait_until_consistent(case.application)
+        own = [await read_page(installation, applicant, path) for path in ("/", f"/cases/{case.application}")]
+        payments = await read_page(installation, executor, f"/payments/{provider.code}")
+        return ["may have been skipped" in payments, *("has not reached you" in page for page in own)]
+
+    order, [line] = await draw_pay_list(installation, case, treasury)
+    assert await read_warnings() == [False] * 3
+    await executor.command(account, {"iban": IBAN}, method="PUT")
+    assert await read_warnings() == [True] * 3
+    assert f"{order}: lines skipped: {line['line']}." in await run_connector(installation, agency, tmp_path)
+    await report(treasury, order, line["line"], "returned", "2015-12-10")
+    assert await read_warnings() == [False] * 3
+    await draw_pay_list(installation, case, treasury)
+    assert await read_warnings() == [False] * 3
 
 
 @pytest.mark.usefixtures("paper_sittings")

@@ -130,6 +130,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         self.stated_sending_days: dict[SentPayment, date | None] = {}
         self.returns_blocking_account: set[SentPayment] = set()
         self.payments_to_replaced_account: set[int] = set()
+        self.payments_to_check: set[int] = set()  # those of them whose arrival no executor has confirmed
         self.skipped_payments: set[int] = set()
         self.contradicted_returns: dict[int, BankReport] = {}
         self.last_settled_contradiction: BankReport | None = None
@@ -511,11 +512,15 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         self.payment_details, self.months_paid_before_change = change.payment, self.paid_months
         self.has_returned_payment = self.is_recipient_told_of_hold = False
         self.details_changes.append(change)
-        self.payments_to_replaced_account |= {
-            sent.ordinal for sent in self.unreturned_payments if sent.to not in (None, change.payment)
-        }
+        replaced = {sent.ordinal for sent in self.unreturned_payments if sent.to not in (None, change.payment)}
+        self.payments_to_check |= replaced - self.payments_to_replaced_account
+        self.payments_to_replaced_account |= replaced
         self.returns_blocking_account.clear()
         self.returned_accounts = [old for old in self.returned_accounts if old.to not in (None, change.payment)]
+
+    @event(EntitlementEvents.ArrivalConfirmed)
+    def confirm_arrival(self, by: UUID, at: datetime) -> None:
+        self.payments_to_check.clear()
 
     @event(EntitlementEvents.HeldForReturnedAccount)
     def hold_for_returned_account(self, at: datetime) -> None:

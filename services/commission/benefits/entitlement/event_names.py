@@ -51,6 +51,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "entitlement.sent-back-confirmed": Entitlement.ReturnConfirmed,
     "entitlement.sent-back-undone": Entitlement.ReturnCancelled,
     "entitlement.spared-payment-claimed": Entitlement.SparedPaymentClaimed,
+    "entitlement.arrival-confirmed": Entitlement.ArrivalConfirmed,
     "entitlement.hold-lifted": Entitlement.HoldLifted,
     "entitlement.stopped": Entitlement.BenefitStopped,
     "entitlement.stop-restated": Entitlement.StopRestated,

@@ -294,6 +294,12 @@ class EntitlementEvents:
 
         at: datetime
 
+    class ArrivalConfirmed(Aggregate.Event):
+        """An executor confirmed that the unreturned payments to the recipient's replaced accounts were made."""
+
+        by: UUID
+        at: datetime
+
     class HeldForReturnedAccount(Aggregate.Event):
         """Payments were put on hold, because the bank returned another benefit's payment from the same account."""
 

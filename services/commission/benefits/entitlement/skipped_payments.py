@@ -10,7 +10,7 @@ async def is_bound_for_replaced_account(work: UnitOfWork, entitlement: Entitleme
     """It stays so if the old account is entered again, because a treasury that skipped the line does not read it again."""
     if ordinal not in entitlement.payments_to_replaced_account or entitlement.list_returned_parts_of_payment(ordinal):
         return False
-    return not await _was_reported_paid(work, entitlement, ordinal)
+    return not await was_reported_paid(work, entitlement, ordinal)
 
 
 async def was_to_be_skipped(work: UnitOfWork, entitlement: Entitlement, ordinal: int) -> bool:
@@ -20,10 +20,10 @@ async def was_to_be_skipped(work: UnitOfWork, entitlement: Entitlement, ordinal:
     is_marked = (
         has_old_account or ordinal in entitlement.skipped_payments or entitlement.is_payment_claimed_back(ordinal)
     )
-    return is_marked and not await _was_reported_paid(work, entitlement, ordinal)
+    return is_marked and not await was_reported_paid(work, entitlement, ordinal)
 
 
-async def _was_reported_paid(work: UnitOfWork, entitlement: Entitlement, ordinal: int) -> bool:
+async def was_reported_paid(work: UnitOfWork, entitlement: Entitlement, ordinal: int) -> bool:
     if share := entitlement.share:
         order = entitlement.payment_orders.get(ordinal) or build_recipient_list_order_path(entitlement.application)
         rows = await work.load_events(part_of(entitlement.application, share.part))

@@ -42,3 +42,7 @@ class PaymentAlreadyReturned(Refused):
     """
 
     param_names = ("line",)
+
+
+class NoLineToCheck(Refused):
+    """There is nothing to confirm, because no line of the benefit with a replaced account lacks an outcome."""

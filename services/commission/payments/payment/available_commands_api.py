@@ -14,6 +14,7 @@ from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.payout import plan_payout
 from services.commission.benefits.entitlement.projections import build_warning_of_open_reviews
+from services.commission.payments.order.replaced_lines import list_replaced_lines
 from services.commission.payments.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
 from services.commission.payments.payment.available_commands import offer_provider_payment_commands
 from services.commission.payments.payment.confirmables import CONFIRMABLE_BY_KIND
@@ -68,7 +69,8 @@ async def list_entitlement_commands(
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(case.registered.provider))
     chain = await load_chain(work, case, loaded_entitlement)
     payout = await plan_payout(work, case, loaded_entitlement, case.calendar.to_local_date(work.now))
-    offers = offer_entitlement_commands(chain, payout, language)
+    lines = await list_replaced_lines(work, case.registered.provider, loaded_entitlement)
+    offers = offer_entitlement_commands(chain, payout, lines, language)
     commands = await add_confirmation_commands(
         work, caller, case.registered.provider, offers, lambda queued: queued.entitlement == entitlement, language
     )

@@ -19,6 +19,7 @@ from services.commission.benefits.entitlement.rebalancing import calculate_error
 from services.commission.benefits.entitlement.refusals import BenefitAlreadyStopped, ReturnAlreadyRecorded
 from services.commission.benefits.entitlement.values import SentPayment
 from services.commission.benefits.stop import api as circumstances
+from services.commission.payments.order.replaced_lines import ReplacedLine, confirm_arrival
 from shared.case.case import Case
 from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit, is_granted_in_kind
 from shared.texts.amounts import format_money
@@ -31,7 +32,9 @@ NUMBER_CHOICE_SCHEMA = text_field(send_blank=True)
 """A form's options are texts, even if they are numbers."""
 
 
-def offer_entitlement_commands(chain: BenefitChain, payout: Payout, language: Language) -> Iterator[CandidateCommand]:
+def offer_entitlement_commands(
+    chain: BenefitChain, payout: Payout, lines: list[ReplacedLine], language: Language
+) -> Iterator[CandidateCommand]:
     entitlement = payout.entitlement
     today = payout.until
     case = chain.case
@@ -53,6 +56,11 @@ def offer_entitlement_commands(chain: BenefitChain, payout: Payout, language: La
     returnable = entitlement.unreturned_payments
     if returnable and not is_granted_in_kind(case):
         yield _offer_to_record_returned_payment(chain, entitlement, returnable, today)
+    if lines:
+        labels = _list_payment_choices(case, [part for line in lines for part in line.parts]).values()
+        yield CandidateCommand(
+            "confirm-arrival", confirm_arrival, path_params, summary_values={"lines": "; ".join(labels)}
+        )
     yield from _offer_to_settle_returns(case, entitlement)
     yield from _offer_stop_commands(entitlement, grounds, today)
     yield from _offer_to_undo_later_stops(entitlement, grounds, language)

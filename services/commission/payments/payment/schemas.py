@@ -21,6 +21,10 @@ from services.commission.benefits.entitlement.payer import PayingProvider
 from services.commission.benefits.entitlement.schemas import YearlyBudgetResponse, build_budget_response
 from services.commission.benefits.entitlement.values import Repayment, WriteOff
 from services.commission.payments.contract.projections import count_contract_tasks
+from services.commission.payments.order.replaced_lines import (
+    list_replaced_lines,
+    query_entitlements_with_replaced_account,
+)
 from services.commission.payments.payment import projections
 from services.commission.payments.payment.handlers import load_pay_list_register
 from shared.calendar.reason import DeadlineReason
@@ -41,6 +45,7 @@ from shared.contracts.commission import ApplicationDetermined, PaymentSentBack
 from shared.contracts.money import PaymentReturnCancelled
 from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller
+from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
@@ -86,6 +91,16 @@ class ContradictedReturnResponse(BaseModel):
     number: str = Field(description="Of the case")
 
 
+class ReplacedLineResponse(BaseModel):
+    """A payment whose account was replaced before it had an outcome. It counts as sent, but may have been skipped."""
+
+    entitlement: UUID
+    number: str = Field(description="Of the case")
+    order: str = Field(description="The path of its payment order")
+    sent_on: date
+    sum: str = Field(description="Without the months that came back")
+
+
 @published_as("PaymentsShown")
 class PaymentsOverviewResponse(PayerTotalsResponse):
     """A provider's payment totals, its `budgets` for this year and the next (if set), and its `pay_lists`, newest
@@ -98,6 +113,7 @@ class PaymentsOverviewResponse(PayerTotalsResponse):
     contradicted: list[ContradictedReturnResponse] = Field(
         description="Returns that an executor must cancel or confirm"
     )
+    replaced_lines: list[ReplacedLineResponse] = Field(description="Payments whose outcome an executor must find out")
 
 
 class BankReturnResponse(BaseModel):
@@ -227,12 +243,32 @@ async def build_payments_overview_response(
             for case, entitlement in doubted
             if entitlement.contradicted_returns  # not after an erasure
         ],
+        replaced_lines=await _describe_replaced_lines(work, payer),
         accounts_withheld=not can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseAccessScope(payer.code)),
         pay_lists=[
             BankPayListResponse(number=b.number, people=b.people, sum=b.sum, at=b.at.astimezone(payer.zone))
             for b in pay_lists
         ],
     )
+
+
+async def _describe_replaced_lines(work: UnitOfWork, payer: PayingProvider) -> list[ReplacedLineResponse]:
+    lines = []
+    async for keys in iter_releasing_chunks(
+        work, await query_entitlements_with_replaced_account(work.store, payer.code)
+    ):
+        for case, entitlement in await load_entitlements_with_excerpts(work, keys):
+            lines += [
+                ReplacedLineResponse(
+                    entitlement=entitlement.key,
+                    number=case.registered.number,
+                    order=order,
+                    sent_on=parts[0].at.astimezone(payer.zone).date(),
+                    sum=f"{sum(part.sum for part in parts):.2f}",
+                )
+                for order, parts in await list_replaced_lines(work, payer.code, entitlement)
+            ]
+    return lines
 
 
 async def load_entitlements_with_excerpts(work: UnitOfWork, keys: Sequence[UUID]) -> list[tuple[Case, Entitlement]]:
