@@ -53,6 +53,12 @@ class HouseholdIncomeTest(RuleWithLegalSource):
     at_most: IncomeThreshold
 
 
+class OwnMonth(RuleWithLegalSource):
+    """Says whether a periodic benefit is still `due` for the month in which a ground for stopping it arose."""
+
+    due: bool
+
+
 @published_as("shared__procedure__gives__Stop")
 class Stop(RuleWithLegalSource):
     """A legal ground for stopping a periodic benefit early.
@@ -60,12 +66,18 @@ class Stop(RuleWithLegalSource):
     `for_good` marks a permanent ground, such as death. It stops all of the person's benefits, including those applied
     for later. `claims_paid_sum` says whether a one-time sum is owed even if it was paid before the ground arose. If it is
     left out, that is assumed only of the ground on which the general law revokes a grant, `unreliable-data`.
+    Without `own_month`, payments stop from the month in which the ground arose.
     """
 
     code: Code
     title: TrilingualName
     for_good: bool = False
     claims_paid_sum: bool | None = None
+    own_month: OwnMonth | None = None
+
+    @property
+    def is_own_month_due(self) -> bool:
+        return bool(self.own_month and self.own_month.due)
 
 
 class StatedAmount(RuleWithLegalSource):

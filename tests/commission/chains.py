@@ -115,7 +115,7 @@ class Chain:
     def replace_with(self, successor: Entitlement) -> Entitlement:
         self.members.append(successor)
         with hand_over_chain(self.members, NUMBER, self.now, self.now) as changes:
-            copy_missing_stops(self.members, successor, self.now, self.case.calendar.zone)
+            copy_missing_stops(self.members, successor, self.now, self.case)
         self._save(changes)
         return successor
 
@@ -153,11 +153,10 @@ class Chain:
 
     def stop(self, month: int, day: int, ground: str = "moved-away") -> None:
         reason = ReasonToStopBenefits(ground, date(2026, month, day), OFFICIAL)
-        zone = self.case.calendar.zone
         claims = is_paid_sum_claimed_by(self.loaded, reason)
-        claimed = list_months_claimed_from_chain(self.members, reason.since, zone, claims_paid_sum=claims)
+        claimed = list_months_claimed_from_chain(self.members, reason, self.case, claims_paid_sum=claims)
         with self.change(new_debt_months=claimed):
-            stop_entitlements(self.members, reason, self.now, zone, claims_paid_sum=claims)
+            stop_entitlements(self.members, reason, self.now, self.case, claims_paid_sum=claims)
 
     def report_death(self, month: int, day: int) -> None:
         if is_chain_stopped_by(self.loaded, ReasonToStopBenefits("death", date(2026, month, day), OFFICIAL)):

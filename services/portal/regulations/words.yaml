@@ -406,6 +406,13 @@ value-share-of: {kk: "«{0}» көрсеткішінен алынады.", ru: "
 value-figure-later: {kk: "Оның мөлшерін актінің бетінде енгізесіз.", ru: "Его размер вносят на странице акта.", en: "You enter that figure on the act's page."}
 value-required: {kk: "Онсыз өтініш қабылданбайды", ru: "Без него заявление не примут", en: "Needed to apply"}
 value-add-benefit: {kk: "Көмектің өз түрін қосу", ru: "Добавить свой вид помощи", en: "Add a kind of help"}
+values-stops: {kk: "Төлемді тоқтату", ru: "Прекращение выплат", en: "Stopping payments"}
+values-stops-how:
+  kk: "Мерзімді төлемдер негіз туындаған айдан бастап тоқтай ма, әлде келесі айдан бастап па? Біржолғы сомаға бұл әсер етпейді."
+  ru: "С какого месяца прекращаются периодические выплаты: в котором возникло основание или со следующего? На разовые суммы это не влияет."
+  en: "Do periodic payments stop from the month in which the ground arose, or from the next? One-time sums are not affected."
+value-from-own-month: {kk: "сол айдан", ru: "с этого месяца", en: "from that month"}
+value-from-next-month: {kk: "келесі айдан", ru: "со следующего", en: "from the next"}
 values-grounds: {kk: "Бас тарту негіздері", ru: "Основания отказа", en: "Grounds for refusal"}
 values-filing: {kk: "Өтінішті кім және қалай береді", ru: "Кто и как подаёт заявление", en: "Who applies and how"}
 value-add-ground: {kk: "Негіз қосу", ru: "Добавить основание", en: "Add a ground"}

@@ -5,8 +5,10 @@ from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
+from shared.calendar.deadline import add_months
 from shared.case.case import Case
 from shared.case.events import CaseEvent
+from shared.case.money.payment_status import is_own_month_due
 from shared.case.money.recalculations import get_current_benefit
 from shared.contracts.complaints import ComplaintDecided, ComplaintRegistered
 from shared.contracts.demands import DemandApplied, DemandIntended, DemandWithdrawn, RepaymentDemanded
@@ -75,10 +77,15 @@ def find_demand(case: Case, demand: UUID | None) -> Demand | None:
 
 
 def find_first_stopped_day(case: Case, intent: DemandIntended) -> date | None:
-    """Payments stop for the whole month of the breach, and a right from its day."""
+    """A right stops from the day of the breach, and payments from its month or, if the ground says so, the next."""
     gives = get_current_benefit(case) or case.registered.held
     since = intent.stop_since
-    return since if since is None or (gives and gives.last) else since.replace(day=1)
+    if since is None or (gives and gives.last):
+        return since
+    benefit = get_current_benefit(case)
+    is_one_time = benefit is not None and not benefit.every
+    keeps_month = not is_one_time and is_own_month_due(case, intent.ground, since)
+    return add_months(since.replace(day=1), 1 if keeps_month else 0)
 
 
 def build_demand_paper_path(case: Case, demand: UUID) -> str:

@@ -155,6 +155,15 @@ def get_latest_payment_change_per_recipient(rows: Iterable[EventRow], keys: KeyR
     }
 
 
+def is_own_month_due(case: Case, code: str, arose: date) -> bool:
+    """Return whether a periodic benefit is still due for the month in which this ground for a stop arose.
+
+    It is assumed not to be if the ground arose before the person applied.
+    """
+    ground = case.procedure.gives.find_benefit_stop_reason_by_code(code) if case.procedure.gives else None
+    return bool(ground and ground.is_own_month_due) and arose >= case.calendar.to_local_date(case.applied_at)
+
+
 def get_titles_of_reasons_to_stop_benefit(case: Case, language: str) -> dict[str, str]:
     """Return the titles of the legal reasons to stop the procedure's benefit (such as death), by reason code."""
     gives = case.procedure.gives

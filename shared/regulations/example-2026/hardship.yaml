@@ -41,9 +41,9 @@ gives:
   budget: {paragraph: "§28"}
   recovery: {paragraph: "§30"}
   stops:
-    - {code: death, for_good: true, paragraph: "§29.1", title: {kk: "Алушы қайтыс болды", ru: "Получатель умер", en: "The recipient has died"}}
-    - {code: moved-away, paragraph: "§29.2", title: {kk: "Алушы ауданнан көшіп кетті", ru: "Получатель выехал из района", en: "The recipient has left the district"}}
-    - {code: unreliable-data, paragraph: "§29.3", title: {kk: "Берілген мәліметтер шындыққа сәйкес келмейді", ru: "Представленные сведения недостоверны", en: "The information given is untrue"}}
+    - {code: death, for_good: true, paragraph: "§29.1", own_month: {due: false, assumed: true}, title: {kk: "Алушы қайтыс болды", ru: "Получатель умер", en: "The recipient has died"}}
+    - {code: moved-away, paragraph: "§29.2", own_month: {due: false, assumed: true}, title: {kk: "Алушы ауданнан көшіп кетті", ru: "Получатель выехал из района", en: "The recipient has left the district"}}
+    - {code: unreliable-data, paragraph: "§29.3", own_month: {due: false, assumed: true}, title: {kk: "Берілген мәліметтер шындыққа сәйкес келмейді", ru: "Представленные сведения недостоверны", en: "The information given is untrue"}}
   what:
     - {code: low-income, mci: "15", family: true, paragraph: "§19.1", title: {kk: "Табысы аз отбасына көмек", ru: "Помощь семье с низким доходом", en: "Help for a family on a low income"}}
     - {code: taught-at-home, mci: "1", every: month, paragraph: "§19.2", title: {kk: "Үйде оқитын балаға көмек", ru: "Помощь ребёнку, который учится на дому", en: "Help for a child who is taught at home"}}

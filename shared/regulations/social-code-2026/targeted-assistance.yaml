@@ -154,10 +154,10 @@ gives:
   budget: {paragraph: "article §123.5"}
   recovery: {paragraph: "article §126.4", withheld: true}
   stops:
-    - {code: death, for_good: true, paragraph: "article §129.1)", title: {kk: "Өтініш беруші қайтыс болды", ru: "Заявитель умер", en: "The applicant has died"}}
-    - {code: moved-away, paragraph: "article §129.2)", title: {kk: "Өтініш беруші ауданнан көшіп кетті", ru: "Заявитель выехал из района", en: "The applicant has left the district"}}
-    - {code: contract-ended, paragraph: "article §129.3)", title: {kk: "Әлеуметтік келісімшарт орындалмағандықтан бұзылды", ru: "Социальный контракт расторгнут за невыполнение", en: "The social contract was ended for a breach"}}
-    - {code: unreliable-data, paragraph: "article §129.4)", title: {kk: "Көмек жалған мәліметтер бойынша тағайындалған", ru: "Помощь назначена по ложным сведениям", en: "False data led to the grant"}}
+    - {code: death, for_good: true, paragraph: "article §129.1)", own_month: {due: true, assumed: true}, title: {kk: "Өтініш беруші қайтыс болды", ru: "Заявитель умер", en: "The applicant has died"}}
+    - {code: moved-away, paragraph: "article §129.2)", own_month: {due: true, assumed: true}, title: {kk: "Өтініш беруші ауданнан көшіп кетті", ru: "Заявитель выехал из района", en: "The applicant has left the district"}}
+    - {code: contract-ended, paragraph: "article §129.3)", own_month: {due: false, assumed: true}, title: {kk: "Әлеуметтік келісімшарт орындалмағандықтан бұзылды", ru: "Социальный контракт расторгнут за невыполнение", en: "The social contract was ended for a breach"}}
+    - {code: unreliable-data, paragraph: "article §129.4)", own_month: {due: false, assumed: true}, title: {kk: "Көмек жалған мәліметтер бойынша тағайындалған", ru: "Помощь назначена по ложным сведениям", en: "False data led to the grant"}}
   what:
     - code: assistance
       when: "members > 0"

@@ -328,7 +328,10 @@ problems:
     fix: {kk: "Сол негіз бен сол күн бойынша қайта тоқтатуға болмайды. Жаңа негіз туындаса, оның күнін көрсетіңіз.", ru: "По тому же основанию и с того же дня прекратить снова нельзя. Если возникло новое основание, укажите его день.", en: "The same ground and day cannot be used again. If a new ground has arisen, enter its day."}
   nothing-to-stop:
     title: {kk: Ол күні тоқтататын ештеңе қалмайды, ru: К этому дню прекращать уже нечего, en: By that day nothing is left to stop}
-    fix: {kk: Күнді тексеріңіз., ru: Проверьте день., en: Check the day.}
+    fix:
+      kk: Күнді тексеріңіз. Қағидалар негіз туындаған айды сақтаса, соңғы айдағы негіз ештеңені тоқтатпайды.
+      ru: Проверьте день. Если правила сохраняют месяц основания, то основание в последнем месяце ничего не прекращает.
+      en: Check the day. If the rules keep a ground's own month due, a ground in the last month stops nothing.
   returned-too-much:
     title: {kk: Артық төленгені бұдан аз, ru: Излишне выплачено меньше, en: The repayment is larger than the amount owed}
     detail: {kk: "Қайтарылуға тиісі: {owed:money} теңге.", ru: "Осталось вернуть: {owed:money} тенге.", en: "Still owed: {owed:money} tenge."}

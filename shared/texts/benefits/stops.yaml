@@ -14,19 +14,24 @@ commands:
     routine: true
     title: {kk: "Төлеуді тоқтату", ru: "Прекратить выплаты", en: "Stop the payments"}
     effect:
-      kk: Негіз туындаған айдан бастап төленбейді. Артық төленгені есептеліп, алушыға хабарланады. Қайтыс болу сияқты түпкілікті негіз оның барлық төлемін тоқтатады.
-      ru: Выплаты прекращаются с месяца, в котором возникло основание. Излишне выплаченное посчитают и сообщат получателю. Окончательное основание, такое как смерть, прекращает все его выплаты.
-      en: Payments stop from the month in which the ground arose. Any overpayment is calculated, and the recipient is notified. A permanent ground, such as death, stops all of this person's payments.
+      kk: Негіз туындаған айдан бастап, ал қағидалар сол айды сақтаса, келесі айдан бастап төленбейді. Артық төленгені есептеліп, алушыға хабарланады. Қайтыс болу сияқты түпкілікті негіз оның барлық төлемін тоқтатады.
+      ru: Выплаты прекращаются с месяца, в котором возникло основание, или со следующего, если правила сохраняют этот месяц. Излишне выплаченное посчитают и сообщат получателю. Окончательное основание, такое как смерть, прекращает все его выплаты.
+      en: Payments stop from the month in which the ground arose, or from the next if the rules keep that month due. Any overpayment is calculated, and the recipient is notified. A permanent ground, such as death, stops all of this person's payments.
     done: {kk: "Төлемдер тоқтатылды", ru: "Выплаты прекращены", en: "The payments are stopped"}
     fields:
       ground: {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground"}}
       since: {title: {kk: "Қай күні туындады", ru: "Когда оно возникло", en: "Day on which the ground arose"}}
+      own_month_due:
+        title:
+          kk: Өтініштен кейін туындаса, келесі айдан бастап тоқтататын негіздер
+          ru: Основания, которые прекращают выплаты со следующего месяца, если возникли после обращения
+          en: Grounds that stop payments from the next month, if they arose after the application
   tell-circumstance:
     title: {kk: "Бір адамның барлық төлемін тоқтату", ru: "Прекратить все выплаты человеку", en: "Stop all payments to a person"}
     effect:
-      kk: Негіз туындаған айдан бастап оған өтініштері бойынша да, тізімдер бойынша да, кейінгілерін қоса, төленбейді. Бұл қағидасында осы негіз бар көмекке қатысты. Артық төленгені есептеледі.
-      ru: С месяца, в котором возникло основание, ему не платят ни по заявлениям, ни по спискам, в том числе будущим, если их правила знают это основание. Излишне выплаченное посчитают.
-      en: From the month in which the ground arose, this person is not paid under any application or list whose rules include this ground, including later ones. Any overpayment is calculated.
+      kk: Негіз туындаған айдан бастап, ал қағидалар сол айды сақтаса, келесі айдан бастап оған өтініштері бойынша да, тізімдер бойынша да, кейінгілерін қоса, төленбейді. Бұл қағидасында осы негіз бар көмекке қатысты. Артық төленгені есептеледі.
+      ru: С месяца, в котором возникло основание, или со следующего, если правила сохраняют этот месяц, ему не платят ни по заявлениям, ни по спискам, в том числе будущим, если их правила знают это основание. Излишне выплаченное посчитают.
+      en: From the month in which the ground arose, or from the next if the rules keep that month due, this person is not paid under any application or list whose rules include this ground, including later ones. Any overpayment is calculated.
     done: {kk: "Тоқтату негізі жазылды", ru: "Основание прекращения записано", en: "The ground for stopping payments is recorded"}
     fields:
       ground: &ground {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground for stopping"}}

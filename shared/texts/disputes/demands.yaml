@@ -107,9 +107,9 @@ fields:
   stop_since:
     title: {kk: "Көмек тоқтатылса, бұзушылық күні", ru: "День нарушения, если помощь прекращается", en: "The day of the breach, if the benefit is to stop"}
     hint:
-      kk: "Төлемдер сол айдан бастап тоқтайды. Тоқтатылған айлар үшін төленгені де қайтарылады."
-      ru: "Выплаты прекратятся с этого месяца. Выплаченное за прекращённые месяцы тоже подлежит возврату."
-      en: "Payments stop from that month. What was paid for the stopped months is owed as well."
+      kk: "Төлемдер сол айдан бастап, ал қағидалар сол айды сақтаса, келесі айдан бастап тоқтайды. Тоқтатылған айлар үшін төленгені де қайтарылады."
+      ru: "Выплаты прекратятся с этого месяца или со следующего, если правила сохраняют этот месяц. Выплаченное за прекращённые месяцы тоже подлежит возврату."
+      en: "Payments stop from that month, or from the next if the rules keep that month due. What was paid for the stopped months is owed as well."
   which_demand:
     title: {kk: "Талап", ru: "Требование", en: "Demand"}
   kept_sum:

@@ -34,6 +34,9 @@ threshold: {kk: "{percent}\_%, есептеу кезеңі – {period}", ru: "{
 required: {kk: "міндетті", ru: "обязателен", en: "required"}
 optional: {kk: "бар болса", ru: "если есть", en: "optional"}
 no-paragraph: {kk: "тармағы көрсетілмеген", ru: "пункт не указан", en: "no paragraph is cited"}
+from-own-month: {kk: "төлем сол айдан бастап тоқтайды", ru: "выплаты прекращаются с этого же месяца", en: "payments stop from that month"}
+from-next-month: {kk: "төлем келесі айдан бастап тоқтайды", ru: "выплаты прекращаются со следующего месяца", en: "payments stop from the next month"}
+assumed: {kk: "Бұл болжам: тармағы көрсетілмеген.", ru: "Это допущение: пункт не указан.", en: "This is assumed: no paragraph is cited."}
 no-text: {kk: "мәтін жоқ", ru: "текста нет", en: "no text"}
 eligibility: {kk: "Кім ала алады", ru: "Кто может получить", en: "Who qualifies"}
 channels: {kk: "Өтінішті үйден беру", ru: "Подача заявления из дома", en: "Filing from home"}

@@ -25,10 +25,10 @@ def test_stop_spares_the_part_that_was_paid_in_time(half_paid: Chain) -> None:
 def test_stop_of_a_paid_sum_claims_both_parts(half_paid: Chain) -> None:
     half_paid.pay()
     half_paid.set_date(6, 20)
-    assert half_paid.loaded.ends_before(date(2026, 6, 1))
+    assert half_paid.loaded.ends_before("death", date(2026, 6, 1))
     half_paid.stop(4, 25)
     assert half_paid.get_reserved_and_owed() == (1500, 500)
-    assert not half_paid.loaded.ends_before(date(2026, 5, 25))
+    assert not half_paid.loaded.ends_before("death", date(2026, 5, 25))
     half_paid.stop(5, 25, "unreliable-data")
     assert half_paid.get_reserved_and_owed() == (1500, 1500)
 

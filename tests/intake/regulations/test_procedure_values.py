@@ -182,6 +182,7 @@ async def test_takeover_publishes_the_regions_values_without_the_originals_contr
     values["documents"] |= {"proof": None}
     values["terms"]["decision:inquire.asked"]["term"] = {"working_days": 15}
     values["means"]["percent"] = 70
+    values["stops"]["death"]["due"] = True
     others = {"also": ["memorial-days"], "also_values": {"memorial-days": {"gives": {"mothers": {"mci": "4"}}}}}
     response = await post(counter, f"{HARDSHIP}/takeover", REGION_DETAILS | others | {"values": values})
     assert response.status_code == 200, response.text
@@ -189,6 +190,7 @@ async def test_takeover_publishes_the_regions_values_without_the_originals_contr
     tenge = {key: line["tenge"] for key, line in shown["lines"].items()}
     assert (tenge["gives/low-income"], tenge["gives/coal"], "gives/hiv" in tenge) == ("50500.00", "50000.00", False)
     assert (shown["values"]["terms"], shown["values"]["means"]) == (values["terms"], values["means"])
+    assert shown["values"]["stops"] == values["stops"]
     text = await read_file(counter, "abai-2019", "hardship.yaml")
     assert ("contradictions" in text, "\ngives:\n" in text, "body: # taken over" in text) == (
         False,

@@ -30,6 +30,23 @@ def test_form_that_is_sent_back_untouched_changes_no_bundled_procedure() -> None
             assert data == json.loads(published.text)["procedure"]
 
 
+@pytest.mark.parametrize(
+    ("code", "typed", "written"),
+    [
+        ("sozak-2015/hardship", {"due": "yes"}, {"due": True, "assumed": True}),
+        ("sozak-2015/hardship", {"paragraph": "26"}, {"due": False, "paragraph": "§26"}),
+        ("social-code-2026/targeted-assistance", {"due": ""}, {"due": False, "assumed": True}),
+    ],
+)
+def test_ground_of_a_stop_gets_the_chosen_month(code: str, typed: dict[str, str], written: dict[str, object]) -> None:
+    published = load_all_editions()[code]
+    inputs = convert_regional_values_to_form_inputs(dump_editable_settings(published.edition.procedure, {}), "ru")
+    inputs |= {f"stops/death/{name}": text for name, text in typed.items()}
+    data = json.loads(published.text)["procedure"]
+    apply_requested_values_to_procedure(data, ProcedureValues(**convert_form_inputs_to_regional_values(inputs)))
+    assert data["gives"]["stops"][0]["own_month"] == written
+
+
 def test_folded_row_keeps_its_details_and_unfolding_keeps_what_was_typed() -> None:
     published = next(p for p in load_all_editions().values() if p.edition.procedure.code == "hardship")
     data, original = (

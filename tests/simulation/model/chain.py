@@ -2,7 +2,7 @@
 
 from collections import Counter
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from functools import reduce
 from itertools import pairwise
@@ -240,19 +240,29 @@ class Chain:
         """Return the reports that make up one stop in this case, by default the ground's earliest."""
         decisions = self.decisions or filter(None, [self.withdrawn])
         one_time = [one.day.replace(day=1) for one in decisions if one.case == case and ONCE in one.sums]
-        starts = {stop: min([stop.month, *one_time]) for stop in self.stops if stop.ground == ground}
+        starts = {
+            stop: min([self.find_first_stopped_month(stop), *one_time]) for stop in self.stops if stop.ground == ground
+        }
         start = min([since.replace(day=1), *one_time]) if since else min(starts.values(), default=None)
         return {stop for stop in starts if starts[stop] == start}
+
+    def find_reports_like(self, case: str, stop: Stop) -> set[Stop]:
+        return self.find_stops(case, stop.ground, self.find_first_stopped_month(stop))
+
+    def find_first_stopped_month(self, stop: Stop) -> date:
+        """Targeted assistance is still due for the month of a death or a move after the application."""
+        is_due = self.kind == "calculated" and stop.ground in ("death", "moved-away") and stop.day >= self.received
+        return (stop.month + timedelta(days=31)).replace(day=1) if is_due else stop.month
 
     def _apply_stops(self, sums: Sums) -> Counter[date]:
         return +Counter({slot: min([sums[slot], *self._list_limits(slot)]) for slot in sums})
 
     def _list_limits(self, slot: date) -> list[Decimal]:
-        """A stop ends its own month and the later ones. Of a one-time sum, it spares what was sent by its day."""
+        """A stop ends its first month and the later ones. Of a one-time sum, it spares what was sent by its day."""
         if REVOKED in self.stops:
             return [ZERO]
         if slot != ONCE:
-            return [ZERO for stop in self.stops if stop.month <= slot]
+            return [ZERO for stop in self.stops if self.find_first_stopped_month(stop) <= slot]
         return [self._find_spared(stop).total() for stop in self.stops]
 
     def _find_spared(self, stop: Stop) -> Counter[date]:

@@ -318,7 +318,7 @@ class Decider:
         for month in decision.left_out - decision.sums.keys():
             family = decision.get_family(month)
             covered = self.find_covered_elsewhere(decision, month) & set(family.people)
-            is_stopped = any(stop.month <= month for stop in self.chain.stops)
+            is_stopped = any(self.chain.find_first_stopped_month(stop) <= month for stop in self.chain.stops)
             first = min(month, decision.start)
             if is_stopped or self.chain.applicant in covered or not (family.is_complete and self._has_line(first)):
                 continue

@@ -125,7 +125,10 @@ class Ledger:
             causes.add(f"the list's MCI is now {decider.mci_by_year[law.LIST_YEAR]}")
         for decision in chain.decisions[-1:]:
             mci = decider.mci_by_year.get(decision.day.year)
-            is_running = any(all(stop.month > slot != ONCE for stop in chain.stops) for slot in decision.sums)
+            is_running = any(
+                all(chain.find_first_stopped_month(stop) > slot != ONCE for stop in chain.stops)
+                for slot in decision.sums
+            )
             if decision.mci not in (None, mci) and is_running:
                 causes.add(f"the MCI is now {mci}")
             if chain.kind == "calculated":
@@ -350,7 +353,7 @@ class Ledger:
             raise Objection("it is not stopped on that ground")
         if "since" not in fact.body:
             quashed = [stop for matter in won for stop in matter if stop.ground == fact.body["ground"]]
-            stops = chain.find_stops(fact.case, quashed[0].ground, quashed[0].day) if quashed else {min(stops)}
+            stops = chain.find_reports_like(fact.case, quashed[0]) if quashed else {min(stops)}
         self._undo_stops(fact, stops)
 
     def complain(self, fact: Fact) -> None:
@@ -374,7 +377,7 @@ class Ledger:
     def quash(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
         if stops := chain.contested[fact.body["complaint"]] & chain.stops:
-            stops |= chain.find_stops(fact.case, min(stops).ground, min(stops).day)
+            stops |= chain.find_reports_like(fact.case, min(stops))
             chain.quashed |= stops
             is_unconfirmed = self.policies.get("four-eyes") and not fact.body.get("has_waited")
             if is_unconfirmed and chain.is_behind_another_stop(fact.body["complaint"]):

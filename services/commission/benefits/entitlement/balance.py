@@ -14,6 +14,7 @@ from services.commission.benefits.entitlement.values import (
     StopEntry,
     WriteOff,
 )
+from shared.calendar.deadline import add_months
 from shared.case.money.coverage import list_held_months, list_running_months
 from shared.case.money.payment_status import list_covered_months
 from shared.contracts.commission import Giving
@@ -232,20 +233,23 @@ class EntitlementBalance:
             return ()
         return tuple(payment.ordinal for payment in self.sent_payments if payment.at.astimezone(zone).date() <= arose)
 
-    def list_months_claimed_by_stop(self, arose: date, spared: Collection[int]) -> set[date]:
+    def list_months_claimed_by_stop(self, arose: date, spared: Collection[int], *, keeps_month: bool) -> set[date]:
         paid = {*self.withheld_sums, *(one.month for one in self.unreturned_payments if one.ordinal not in spared)}
-        return {month for month in paid if month >= self.calculate_benefit_stop_date(arose)}
+        return {month for month in paid if month >= self.calculate_benefit_stop_date(arose, keeps_month=keeps_month)}
 
-    def calculate_benefit_stop_date(self, arose: date) -> date:
+    def calculate_benefit_stop_date(self, arose: date, *, keeps_month: bool = False) -> date:
         """Return the date from which the benefit stops, given the day on which the reason (such as death) arose.
 
-        A non-cash benefit stops from that day. A money benefit stops from the first day of that month.
+        A non-cash benefit stops from that day. A money benefit stops from the first day of that month, or a
+        periodic one from the next month if the ground `keeps_month`.
 
         We assume that a one-time sum is stopped even if it was granted for an earlier month. For example, an unpaid sum
         for March is stopped by a death in April, so the result is 1 March.
         """
         if self.gives.last:
             return arose
+        if keeps_month and self.gives.every:
+            return add_months(arose.replace(day=1), 1)
         return min(arose.replace(day=1), date.max if self.gives.every else self.gives.first)
 
     @property

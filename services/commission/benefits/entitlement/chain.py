@@ -19,6 +19,7 @@ from services.commission.benefits.entitlement.payee import get_payee, list_payme
 from services.commission.benefits.entitlement.values import PaymentDetailsChange, SentPayment
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.case.money.payment_status import is_own_month_due
 from shared.case.refusals import UnknownApplication
 from shared.case.successors import find_decision_cancelled_event
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -81,11 +82,14 @@ class BenefitChain:
         payments = (payment for one in self.entitlements for payment in one.sent_payments)
         return any(self.case.calendar.to_local_date(payment.at) <= day for payment in payments)
 
-    def ends_before(self, day: date) -> bool:
+    def ends_before(self, ground: str, day: date) -> bool:
         """Return whether a ground that arose on this day comes too late to stop anything."""
         if self.was_paid_in_full_by(day):
             return self.entitlements[-1].last_benefit_date < day.replace(day=1)
-        return all(e.last_benefit_date < e.calculate_benefit_stop_date(day) for e in self.entitlements)
+        keeps_month = is_own_month_due(self.case, ground, day)
+        return all(
+            e.last_benefit_date < e.calculate_benefit_stop_date(day, keeps_month=keeps_month) for e in self.entitlements
+        )
 
     def is_stopped_for(self, ground: str, arose: date) -> bool:
         return all(entitlement.find_payment_stop(ground, arose) for entitlement in self.entitlements)
@@ -120,7 +124,7 @@ class BenefitChain:
 
         A successor's new entitlement needs this, and so does one that an earlier release left out of a change.
         """
-        copy_missing_stops(self.entitlements, entitlement, work.now, case.calendar.zone)
+        copy_missing_stops(self.entitlements, entitlement, work.now, case)
         if change := self.find_newer_details(case, entitlement):
             entitlement.set_payment_details(change)
 

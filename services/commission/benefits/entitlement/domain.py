@@ -280,13 +280,14 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         *,
         claims_paid_sum: bool = False,
         counts_as_one_time: bool = False,
+        keeps_month: bool = False,
     ) -> None:
         """Record a stop of this benefit's chain, unless it is already recorded. The chain decides whether it applies."""
         if not self.find_payment_stop(ground, arose):
             spared = self.list_spared_payments(
                 arose, zone, claims_paid_sum=claims_paid_sum, counts_as_one_time=counts_as_one_time
             )
-            stop = PaymentStop(self.calculate_benefit_stop_date(arose), ground, arose)
+            stop = PaymentStop(self.calculate_benefit_stop_date(arose, keeps_month=keeps_month), ground, arose)
             alike = [other for other in self.ordinary_stops if other.ground == ground and other.since == stop.since]
             stop_id = self.stop_entries[alike[0]].id if alike else self._make_stop_id()
             self._record_benefit_stopped(stop, by, at, spared, stop_id, claims_paid_sum, is_revocation=False)
@@ -299,9 +300,9 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
                 stop, by, at, (), self._make_stop_id(), claims_paid_sum=True, is_revocation=True
             )
 
-    def restate_stop(self, stop: PaymentStop, spared: tuple[int, ...], at: datetime) -> None:
+    def restate_stop(self, stop: PaymentStop, spared: tuple[int, ...], at: datetime, *, keeps_month: bool) -> None:
         """Fit a report to the present benefit, after the earlier ones. Those of one ground and first day share an id."""
-        restated = stop._replace(since=self.calculate_benefit_stop_date(stop.arose))
+        restated = stop._replace(since=self.calculate_benefit_stop_date(stop.arose, keeps_month=keeps_month))
         earlier = [one for one in self.ordinary_stops if one.ground == stop.ground and one.arose < stop.arose]
         ids = {one.since: self.stop_entries[one].id for one in earlier}
         old_id = self.stop_entries[stop].id

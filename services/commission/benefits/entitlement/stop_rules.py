@@ -38,7 +38,7 @@ def is_chain_stopped_by(
         return False
     return not (
         (chain.was_paid_in_full_by(since) and not claims_paid_sum)
-        or chain.ends_before(since)
+        or chain.ends_before(code, since)
         or chain.is_stopped_for(code, since)
         or chain.was_stop_quashed(code, since)
     )

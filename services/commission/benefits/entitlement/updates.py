@@ -151,10 +151,9 @@ async def stop_chain(
 ) -> None:
     """Stop every benefit of a chain. With `claims_paid_sum`, even a one-time sum that was paid in time is owed."""
     members = chain.entitlements
-    zone = chain.case.calendar.zone
-    claimed = list_months_claimed_from_chain(members, reason.since, zone, claims_paid_sum=claims_paid_sum)
+    claimed = list_months_claimed_from_chain(members, reason, chain.case, claims_paid_sum=claims_paid_sum)
     async with save_entitlement_and_budget_on_exit(work, members[-1], new_debt_months=claimed):
-        stop_entitlements(members, reason, work.now, zone, claims_paid_sum=claims_paid_sum)
+        stop_entitlements(members, reason, work.now, chain.case, claims_paid_sum=claims_paid_sum)
 
 
 async def apply_reasons_to_stop_benefit(

@@ -66,7 +66,7 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
     reason = ReasonToStopBenefits(command.ground, command.since, acting.account)
     if ground.for_good:
         await stop_benefit_for_recorded_reasons(work, case, entitlement, [reason])
-    elif not chain.ends_before(command.since):
+    elif not chain.ends_before(command.ground, command.since):
         await stop_chain(work, chain, reason, claims_paid_sum=is_paid_sum_claimed_by(chain, reason))
     if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground):
         await stop_all_entitlements(work, recipient, reason)

@@ -62,20 +62,25 @@ def offer_entitlement_commands(
             "confirm-arrival", confirm_arrival, path_params, summary_values={"lines": "; ".join(labels)}
         )
     yield from _offer_to_settle_returns(case, entitlement)
-    yield from _offer_stop_commands(entitlement, grounds, today)
+    yield from _offer_stop_commands(chain, entitlement, grounds, today)
     yield from _offer_to_undo_later_stops(entitlement, grounds, language)
     yield from _offer_repayment_commands(chain, entitlement)
     yield from _offer_debt_commands(chain, entitlement)
 
 
-def _offer_stop_commands(entitlement: Entitlement, grounds: dict[str, str], today: date) -> Iterator[CandidateCommand]:
+def _offer_stop_commands(
+    chain: BenefitChain, entitlement: Entitlement, grounds: dict[str, str], today: date
+) -> Iterator[CandidateCommand]:
     path_params = {"entitlement": entitlement.key}
+    stops = chain.case.procedure.gives.stops if chain.case.procedure.gives else ()
+    sparing = [grounds[stop.code] for stop in stops if stop.is_own_month_due and entitlement.gives.every]
     if grounds:
         yield replace(
             CandidateCommand("stop-right", circumstances.stop_benefit_payments, path_params)
             if entitlement.gives.last
             else CandidateCommand("stop-payments", circumstances.stop_benefit_payments, path_params),
             choices={"ground": grounds},
+            summary_values={"own_month_due": "; ".join(sparing)} if sparing else {},
             example={"since": min(entitlement.gives.first, today).isoformat()},
             example_refusals=(BenefitAlreadyStopped,),
         )

@@ -14,7 +14,17 @@ from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.pasted import normalize_pasted_text
 
 Inputs = dict[str, str]
-MULTI_ROW_SECTIONS = ("gives", "rules", "terms", "documents", "refusal_grounds", "requisites", "expertise", "scores")
+MULTI_ROW_SECTIONS = (
+    "gives",
+    "rules",
+    "terms",
+    "documents",
+    "refusal_grounds",
+    "requisites",
+    "expertise",
+    "scores",
+    "stops",
+)
 SINGLE_ROW_SECTIONS = (
     "asks",
     "means",
@@ -49,9 +59,11 @@ def convert_regional_values_to_form_inputs(values: FormValues, language: Languag
 
 def _iter_row_inputs(row: FormValues, language: Language) -> Iterator[tuple[str, str]]:
     for name, value in row.items():
-        if not value:
+        if name == "due":  # A list sends its empty choice too.
+            yield name, "yes" if value else ""
+        elif not value:
             continue
-        if name in ("mci", "tenge"):
+        elif name in ("mci", "tenge"):
             yield from (("amount", value if language == "en" else value.replace(".", ",")), ("unit", name))
         elif name == "value":
             yield name, value if language == "en" else value.replace(".", ",")
@@ -149,6 +161,8 @@ def _read_row(part: str, row: Inputs) -> FormValues:
     fields |= {name: _read_integer(row[name]) for name in ("percent", "months") if name in row}
     fields |= {name: row[name] for name in ("comparison", "share") if name in row}
     fields |= {name: _read_integer(row[name]) if row[name] else None for name in ("times", "most") if name in row}
+    if "due" in row:
+        fields["due"] = bool(row["due"])
     if "amount" in row:
         fields["tenge" if row.get("unit") == "tenge" else "mci"] = row["amount"]
     if "day.day" in row:

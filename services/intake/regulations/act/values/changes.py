@@ -59,6 +59,8 @@ def apply_requested_values_to_procedure(data: Values, values: ProcedureValues, p
     if "gives" in current:
         update_list_entries_by_code(data["gives"]["what"], current["gives"], given.get("gives", {}))
         give_neutral_titles(data["gives"]["what"], current["gives"], values)
+    if "stops" in current:
+        _update_own_months(data["gives"]["stops"], current["stops"], given.get("stops", {}))
     for part in ("rules", "documents", "refusal_grounds"):
         update_list_entries_by_code(data.get(part, []), current.get(part, {}), given.get(part, {}))
     if values.channels and given["channels"] != current["channels"]:
@@ -105,7 +107,7 @@ def _iter_errors_for_unknown_settings(current: Values, given: Values) -> Iterato
         removed = {code for code, fields in given.get(part, {}).items() if fields is None}
         for code in sorted(removed - current.get(part, {}).keys()):
             yield f"/{part}/{code}", refusals.ValueNotInProcedure()
-    for part in ("rules", "terms", "requisites"):
+    for part in ("rules", "terms", "requisites", "stops"):
         for key in sorted(given.get(part, {}).keys() - current.get(part, {}).keys()):
             yield f"/{part}/{key.replace('~', '~0').replace('/', '~1')}", refusals.ValueNotInProcedure()
     for party, details in given.get("requisites", {}).items():
@@ -115,6 +117,15 @@ def _iter_errors_for_unknown_settings(current: Values, given: Values) -> Iterato
     for key, limit in given.get("terms", {}).items():
         if limit.get("paragraph") and "paragraph" not in current["terms"].get(key, limit):
             yield f"/terms/{key}/paragraph", refusals.ValueNotInProcedure()
+
+
+def _update_own_months(stops: list[Values], current: Values, given: Values) -> None:
+    """A ground that has no `own_month` gets one only if its choice or its paragraph changes."""
+    for stop in stops:
+        old, new = current[stop["code"]], given.get(stop["code"], {})
+        if old | new != old:
+            stop["own_month"] = stop.get("own_month") or {"due": False, "assumed": True}
+            write_changed_fields_into_rule(stop["own_month"], old, new)
 
 
 def _update_time_limits(data: Values, procedure: Procedure, current: Values, given: Values) -> None:

@@ -253,6 +253,12 @@ class RefusalGroundValue(SourcedValue):
     title: ValueTitle | None = None
 
 
+class OwnMonthValue(SourcedValue):
+    """Says whether a periodic benefit is still due for the month in which a ground for stopping it arose."""
+
+    due: bool = Field(description="If true, payments stop from the next month")
+
+
 class ChannelsValue(Command):
     """How applications are filed."""
 
@@ -335,6 +341,9 @@ class ProcedureValues(Command):
     )
     refusal_grounds: dict[Code, RefusalGroundValue | None] = Field(
         {}, max_length=MAX_ENTRIES_PER_FIELD, description="Grounds by code. Null removes one, and a new code adds one"
+    )
+    stops: dict[Code, OwnMonthValue] = Field(
+        {}, max_length=MAX_ENTRIES_PER_FIELD, description="The `own_month` of each ground for a stop, by its code"
     )
     channels: ChannelsValue | None = None
     eligibility: EligibilityValue | None = Field(None, description="It is kept in `words.yaml`. Null removes it")

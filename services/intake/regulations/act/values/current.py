@@ -79,6 +79,11 @@ def dump_editable_settings(procedure: Procedure, requisites: Mapping[str, PartyO
         values["gives"] = {
             benefit.code: _dump_editable_fields(benefit, commands.BenefitValue) for benefit in gives.what
         }
+    if gives and gives.stops and any(benefit.every for benefit in gives.what):
+        values["stops"] = {
+            stop.code: {"due": stop.is_own_month_due, "paragraph": stop.own_month and stop.own_month.paragraph}
+            for stop in gives.stops
+        }
     if procedure.asks_for_amount and not (procedure.asks and procedure.asks.amount):
         values["asks"] = procedure.asks and _dump_editable_fields(procedure.asks, commands.AmountValue)
     if means := procedure.means:

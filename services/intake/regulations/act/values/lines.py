@@ -80,6 +80,7 @@ class ProcedureValuesDescriber:
             title=self._render_text("title"), says=values["title"]["name"][self.language]
         )
         lines |= self._describe_selection(values)
+        lines |= self._describe_stops() if "stops" in values else {}
         if "first_call" in values:
             lines["first_call"] = self._describe_first_call(values["first_call"])
         lines |= {
@@ -213,6 +214,17 @@ class ProcedureValuesDescriber:
                 else self._render_text("no-paragraph"),
             )
             for ground in self.edition.procedure.refusal_grounds
+        }
+
+    def _describe_stops(self) -> dict[str, ValueLineResponse]:
+        gives = self.edition.procedure.gives
+        return {
+            f"stops/{stop.code}": ValueLineResponse(
+                title=getattr(stop.title, self.language),
+                says=self._render_text("from-next-month" if stop.is_own_month_due else "from-own-month"),
+                hint=self._render_text("assumed") if stop.own_month and stop.own_month.assumed else None,
+            )
+            for stop in (gives.stops if gives else ())
         }
 
     def _describe_filing(self, values: Values) -> dict[str, ValueLineResponse]:
