@@ -137,7 +137,21 @@ def is_paid_sum_claimed(ground: Stop) -> bool:
     """Unless the act says otherwise, only the ground of a revocation claims back a one-time sum that was paid in time."""
     if ground.claims_paid_sum is not None:
         return ground.claims_paid_sum
-    return any(rule.ground == ground.code for rule in _load_general_law().revocation.values())
+    return is_ground_of_revocation(ground.code)
+
+
+def is_ground_of_revocation(code: str) -> bool:
+    return any(rule.ground == code for rule in _load_general_law().revocation.values())
+
+
+def list_grounds_open_to_claim(stops: tuple[Stop, ...]) -> list[Stop]:
+    """Return the grounds on which an executor may ask for a paid one-time sum back.
+
+    If no ground claims such a sum, any temporary one that leaves this open may be the act's name for false data.
+    """
+    if any(is_paid_sum_claimed(stop) for stop in stops):
+        return []
+    return [stop for stop in stops if stop.claims_paid_sum is None and not stop.for_good]
 
 
 def list_general_refusal_grounds(day: date) -> tuple[GeneralGroundForRefusal, ...]:

@@ -25,6 +25,7 @@ from services.intake.regulations.lint.notes import find_yaml_lines_marked_as_cop
 from services.intake.regulations.lint.ranking import find_ranking_due_too_early
 from services.intake.regulations.lint.report import LintReport, lint_procedure, load_procedures_for_lint
 from services.intake.regulations.lint.signs import find_unprintable_characters_in_act
+from services.intake.regulations.lint.stops import find_stops_that_claim_nothing
 from shared.procedure.checks import RegulationFault
 from shared.procedure.editions import (
     InvalidRegulation,
@@ -58,12 +59,12 @@ def lint_legal_acts(folder: Path | None, show_coverage: bool, as_json: bool) -> 
         return EXIT_CODE_UNACKNOWLEDGED_LINT_FINDINGS if missing or undeclared else 0
     bad_citations = [(text.code, *where) for text in procedure_texts for where in coverage.find_invalid_citations(text)]
     conflicts = [str(fault) for fault in _find_conflicts_with_installed_legal_acts(by_act)] if folder else []
-    late = _describe_warnings(procedure_texts, find_application_periods_closing_late)
-    late += _describe_warnings(procedure_texts, find_ranking_due_too_early)
+    late = _describe_warnings(procedure_texts, find_application_periods_closing_late, find_ranking_due_too_early)
     no_room = _describe_warnings(procedure_texts, find_time_limits_too_short_for_hearing)
     unreviewed_notes = [note for act in acts for note in find_yaml_lines_marked_as_copied(act)]
     unprintable = [str(fault) for act in acts for fault in find_unprintable_characters_in_act(act)]
     formulas = _describe_formula_warnings(acts, procedure_texts)
+    stops = _describe_warnings(procedure_texts, find_stops_that_claim_nothing)
     if as_json:
         found = {
             "procedures": [r.to_dict() for r in procedure_reports],
@@ -71,7 +72,7 @@ def lint_legal_acts(folder: Path | None, show_coverage: bool, as_json: bool) -> 
         }
         problems = {"undeclared": undeclared, "astray": bad_citations, "beside": conflicts, "late": late}
         taken_over = [validation_error_to_json(note) for note in unreviewed_notes]
-        warnings = {"unprintable": unprintable, "hearing": no_room, "formulas": formulas}
+        warnings = {"unprintable": unprintable, "hearing": no_room, "formulas": formulas, "stops": stops}
         print_json({**found, **problems, "taken_over": taken_over, **warnings})
     else:
         print_lines(line for r in reports for line in formatting.format_lint_report(r))
@@ -79,7 +80,14 @@ def lint_legal_acts(folder: Path | None, show_coverage: bool, as_json: bool) -> 
             f"{code}: {event} is at {paragraph}, which the act doesn't have" for code, event, paragraph in bad_citations
         )
         print_lines(
-            [*late, *no_room, *unprintable, *formulas, *formatting.format_unreviewed_data_warning(unreviewed_notes)]
+            [
+                *late,
+                *no_room,
+                *unprintable,
+                *formulas,
+                *stops,
+                *formatting.format_unreviewed_data_warning(unreviewed_notes),
+            ]
         )
         typer.echo(
             "".join(f"conflict with the installed acts: {conflict}\n" for conflict in conflicts), err=True, nl=False
@@ -97,9 +105,9 @@ def _describe_formula_warnings(acts: list[Path], texts: list[ProcedureLintInput]
 
 
 def _describe_warnings(
-    texts: list[ProcedureLintInput], find_warnings: Callable[[ProcedureLintInput], Iterable[RegulationFault]]
+    texts: list[ProcedureLintInput], *rules: Callable[[ProcedureLintInput], Iterable[RegulationFault]]
 ) -> list[str]:
-    return [f"{text.code}: {fault.message}" for text in texts for fault in find_warnings(text)]
+    return [f"{text.code}: {fault.message}" for rule in rules for text in texts for fault in rule(text)]
 
 
 def _load_procedures_for_lint(acts: list[Path]) -> list[tuple[Path, ProcedureLintInput]]:

@@ -326,6 +326,9 @@ problems:
   stop-was-quashed:
     title: {kk: "Бұл тоқтатудың күші шағым бойынша жойылған", ru: "Это прекращение отменено по жалобе", en: "A complaint has cancelled this stop"}
     fix: {kk: "Сол негіз бен сол күн бойынша қайта тоқтатуға болмайды. Жаңа негіз туындаса, оның күнін көрсетіңіз.", ru: "По тому же основанию и с того же дня прекратить снова нельзя. Если возникло новое основание, укажите его день.", en: "The same ground and day cannot be used again. If a new ground has arisen, enter its day."}
+  paid-sum-not-claimable:
+    title: {kk: "Бұл негіз бойынша төленген сома талап етілмейді", ru: "По этому основанию выплаченную сумму не требуют", en: "This ground does not claim a paid sum back"}
+    fix: {kk: "Басқа негізді таңдаңыз немесе қайтару талабын алып тастаңыз.", ru: "Выберите другое основание или уберите требование о возврате.", en: "Choose another ground, or leave the claim out."}
   nothing-to-stop:
     title: {kk: Ол күні тоқтататын ештеңе қалмайды, ru: К этому дню прекращать уже нечего, en: By that day nothing is left to stop}
     fix:

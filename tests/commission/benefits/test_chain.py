@@ -149,6 +149,32 @@ class TestStops:
         assert await district.get_reserved_and_owed() == ("1500.00", "500.00")
 
     @pytest.mark.parametrize(
+        ("stops", "refusal"),
+        [
+            ({"forgery": {}}, None),
+            ({"forgery": {"claims_paid_sum": True}}, None),
+            ({"forgery": {"claims_paid_sum": False}}, "paid-sum-not-claimable"),
+            ({"forgery": {"for_good": True}}, "paid-sum-not-claimable"),
+            ({"forgery": {}, "unreliable-data": {}}, "paid-sum-not-claimable"),
+        ],
+    )
+    async def test_request_claims_a_paid_sum_only_if_the_edition_leaves_that_open(
+        self, district: District, stops: dict[str, dict[str, bool]], refusal: str | None
+    ) -> None:
+        grounds = [{"code": code, **TITLE, **stated} for code, stated in stops.items()]
+        await district.publish_edition(False, what=BENEFITS, stops=grounds)
+        paid = await district.create_grant(0, "once", count="1000")
+        await district.issue_pay_list()
+        district.set_date(4, 23)
+        offers = await district.office.get_json(EXECUTOR, f"/entitlements/{paid}/commands")
+        [form] = [one["form"] for one in offers if one["name"] == "stop-payments"]
+        assert ("claims_paid_sum" in form["properties"]) == (stops == {"forgery": {}})
+        body = {"ground": "forgery", "since": "2016-04-23", "claims_paid_sum": True}
+        response = await district.office.post(EXECUTOR, f"/entitlements/{paid}/stop", **body)
+        assert response.json().get("code") == refusal
+        assert (await get_entitlement(district, paid))["owed"] == ("0.00" if refusal else "1000.00")
+
+    @pytest.mark.parametrize(
         ("ground", "stated", "owed"),
         [
             ("moved-away", {}, "0.00"),

@@ -349,7 +349,9 @@ class Ledger:
         if {REVOKED} in won and fact.body["ground"] == law.CLAIMING_GROUND and "since" not in fact.body:
             self._undo_stops(fact, {REVOKED})
             return
-        if not (stops := chain.find_stops(fact.case, fact.body["ground"], fact.body.get("since"))):
+        arose = fact.body.get("since")
+        since = arose and chain.find_first_stopped_month(Stop(arose, fact.body["ground"]))
+        if not (stops := chain.find_stops(fact.case, fact.body["ground"], since)):
             raise Objection("it is not stopped on that ground")
         if "since" not in fact.body:
             quashed = [stop for matter in won for stop in matter if stop.ground == fact.body["ground"]]

@@ -100,6 +100,11 @@ class StopPayments(Command):
 
     ground: PaymentStopReasonCode
     since: PlausibleDate
+    claims_paid_sum: bool = Field(
+        False,
+        description="Claim back a one-time sum that was paid before `since`, because the data were false. Only for a"
+        " temporary ground without this key, in an edition in which no ground claims such a sum",
+    )
 
 
 class ResumePayments(Command):

@@ -302,6 +302,13 @@ class BenefitStopReasonNotRecorded(Refused, code="not-stopped"):
     field = "/ground"
 
 
+class PaidSumNotClaimable(Refused):
+    """The stop cannot ask for a paid sum back on this ground, because the act decides which grounds claim one."""
+
+    status = 422
+    field = "/claims_paid_sum"
+
+
 class UnknownStop(BenefitStopReasonNotRecorded, code="unknown-stop"):
     """The benefit has no stop with this id and ground, or it was already undone."""
 

@@ -1,20 +1,47 @@
 """Says whether a circumstance stops a chain of benefits, and whether it claims a paid sum back."""
 
 from services.commission.benefits.entitlement.chain import BenefitChain
+from services.commission.benefits.entitlement.chain_stops import list_months_claimed_from_chain
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
 from shared.case.case import Case
 from shared.procedure.benefits import Stop
-from shared.procedure.general_law import is_paid_sum_claimed
+from shared.procedure.general_law import is_ground_of_revocation, is_paid_sum_claimed, list_grounds_open_to_claim
 
 
 def find_stop_ground(case: Case, code: str) -> Stop | None:
     return case.procedure.gives.find_benefit_stop_reason_by_code(code) if case.procedure.gives else None
 
 
-def is_paid_sum_claimed_by(chain: BenefitChain, circumstance: ReasonToStopBenefits) -> bool:
+def list_codes_open_to_claim(case: Case) -> list[str]:
+    """Return the grounds on which a stop's request may ask for a paid one-time sum back."""
+    return [
+        stop.code for stop in list_grounds_open_to_claim(case.procedure.gives.stops if case.procedure.gives else ())
+    ]
+
+
+def is_paid_sum_claimed_by(
+    chain: BenefitChain, circumstance: ReasonToStopBenefits, *, is_claim_asked: bool = False
+) -> bool:
     """Return whether a newly entered ground claims back a one-time sum that was sent before it arose."""
     ground = find_stop_ground(chain.case, circumstance.ground)
-    return bool(ground and is_paid_sum_claimed(ground)) and chain.has_sent_one_time_sum_by(circumstance.since)
+    is_claiming = is_claim_asked or bool(ground and is_paid_sum_claimed(ground))
+    return is_claiming and chain.has_sent_one_time_sum_by(circumstance.since)
+
+
+def is_money_claimed_for_false_data(
+    chain: BenefitChain, circumstance: ReasonToStopBenefits, *, is_claim_asked: bool = False
+) -> bool:
+    """Return whether a new stop would claim any paid money for false data.
+
+    That is the general law's ground of a revocation, and any other on which the act or the executor claims a paid sum.
+    """
+    ground = find_stop_ground(chain.case, circumstance.ground)
+    if not (ground and (is_claim_asked or is_paid_sum_claimed(ground) or is_ground_of_revocation(ground.code))):
+        return False
+    if chain.ends_before(circumstance.ground, circumstance.since):
+        return False
+    claims = is_paid_sum_claimed_by(chain, circumstance, is_claim_asked=is_claim_asked)
+    return bool(list_months_claimed_from_chain(chain.entitlements, circumstance, chain.case, claims_paid_sum=claims))
 
 
 def is_chain_stopped_by(

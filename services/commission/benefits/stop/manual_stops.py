@@ -17,10 +17,15 @@ from services.commission.benefits.entitlement.refusals import (
     BenefitStopDateInFuture,
     BenefitStopReasonNotRecorded,
     DateTooLongBeforeApplication,
+    PaidSumNotClaimable,
     StopWasQuashed,
     UnknownStop,
 )
-from services.commission.benefits.entitlement.stop_rules import find_stop_ground, is_paid_sum_claimed_by
+from services.commission.benefits.entitlement.stop_rules import (
+    find_stop_ground,
+    is_paid_sum_claimed_by,
+    list_codes_open_to_claim,
+)
 from services.commission.benefits.entitlement.updates import (
     get_payee_pseudonym,
     load_benefit_recipients,
@@ -40,6 +45,7 @@ from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumpti
 from shared.case.disputes.stops import get_stop_id
 from shared.case.refusals import UnknownRefusalGround
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.general_law import is_paid_sum_claimed
 from shared.web.commands import ActorContext
 
 ONE_YEAR = timedelta(days=365)
@@ -48,12 +54,14 @@ ONE_YEAR = timedelta(days=365)
 async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: StopPayments) -> str:
     """Stop the payments of a granted benefit for a legal reason, such as moving away.
 
-    Raises UnknownRefusalGround, BenefitStopDateInFuture, DateTooLongBeforeApplication, StopWasQuashed,
-    BenefitAlreadyStopped or BenefitEndsBeforeStopDate.
+    Raises UnknownRefusalGround, PaidSumNotClaimable, BenefitStopDateInFuture, DateTooLongBeforeApplication,
+    StopWasQuashed, BenefitAlreadyStopped or BenefitEndsBeforeStopDate.
     """
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
     if (ground := find_stop_ground(case, command.ground)) is None:
         raise UnknownRefusalGround
+    if command.claims_paid_sum and not (is_paid_sum_claimed(ground) or ground.code in list_codes_open_to_claim(case)):
+        raise PaidSumNotClaimable
     if command.since > case.calendar.to_local_date(work.now):
         raise BenefitStopDateInFuture
     if command.since < case.calendar.to_local_date(case.applied_at) - ONE_YEAR:
@@ -67,7 +75,8 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
     if ground.for_good:
         await stop_benefit_for_recorded_reasons(work, case, entitlement, [reason])
     elif not chain.ends_before(command.ground, command.since):
-        await stop_chain(work, chain, reason, claims_paid_sum=is_paid_sum_claimed_by(chain, reason))
+        claims = is_paid_sum_claimed_by(chain, reason, is_claim_asked=command.claims_paid_sum)
+        await stop_chain(work, chain, reason, claims_paid_sum=claims)
     if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground):
         await stop_all_entitlements(work, recipient, reason)
     if len(work.pending_rows) == rows_before:

@@ -17,6 +17,7 @@ from services.commission.benefits.entitlement.payout import (
 )
 from services.commission.benefits.entitlement.rebalancing import calculate_error_of_earlier_release, needs_correction
 from services.commission.benefits.entitlement.refusals import BenefitAlreadyStopped, ReturnAlreadyRecorded
+from services.commission.benefits.entitlement.stop_rules import list_codes_open_to_claim
 from services.commission.benefits.entitlement.values import SentPayment
 from services.commission.benefits.stop import api as circumstances
 from services.commission.payments.order.replaced_lines import ReplacedLine, confirm_arrival
@@ -74,12 +75,14 @@ def _offer_stop_commands(
     path_params = {"entitlement": entitlement.key}
     stops = chain.case.procedure.gives.stops if chain.case.procedure.gives else ()
     sparing = [grounds[stop.code] for stop in stops if stop.is_own_month_due and entitlement.gives.every]
+    may_ask_claim = list_codes_open_to_claim(chain.case) and chain.has_sent_one_time_sum_by(today)
     if grounds:
         yield replace(
             CandidateCommand("stop-right", circumstances.stop_benefit_payments, path_params)
             if entitlement.gives.last
             else CandidateCommand("stop-payments", circumstances.stop_benefit_payments, path_params),
             choices={"ground": grounds},
+            omitted_fields=() if may_ask_claim else ("claims_paid_sum",),
             summary_values={"own_month_due": "; ".join(sparing)} if sparing else {},
             example={"since": min(entitlement.gives.first, today).isoformat()},
             example_refusals=(BenefitAlreadyStopped,),

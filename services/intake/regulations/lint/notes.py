@@ -14,6 +14,7 @@ from services.intake.regulations.lint.formulas import find_formulas_without_resu
 from services.intake.regulations.lint.ranking import find_ranking_due_too_early
 from services.intake.regulations.lint.report import lint_procedure
 from services.intake.regulations.lint.signs import find_unprintable_characters_in_act
+from services.intake.regulations.lint.stops import find_stops_that_claim_nothing
 from shared.procedure.checks import RegulationFault
 from shared.procedure.editions import RegulationFileFault, add_line_number_to_fault, list_procedure_files
 from shared.procedure.format import Procedure
@@ -60,6 +61,7 @@ def collect_lint_warnings(folder: Path, texts: Sequence[ProcedureLintInput]) -> 
                 *find_application_periods_closing_late(text),
                 *find_ranking_due_too_early(text),
                 *find_formulas_without_result(text),
+                *find_stops_that_claim_nothing(text),
             )
         )
 
