@@ -56,6 +56,15 @@ commands:
     fields:
       payment: *payment
       reference: *reference
+  confirm-arrival:
+    title: {kk: "Бұрынғы шотқа төленгенін растау", ru: "Подтвердить выплату на прежний счёт", en: "Confirm payment to the previous account"}
+    effect:
+      kk: Осы төлемдердің бәрі орындалғанын банк құжаты бойынша тексеріңіз. Олар тексерілетін төлемдер тізімінен шығады және қайта жіберілмейді. Біреуі орындалмаса, алдымен оның қайтарылғанын жазыңыз.
+      ru: Проверьте по документу банка, что все эти выплаты сделаны. Они уйдут из списка на проверку и повторно отправлены не будут. Если какая-то не сделана, сначала запишите её возврат.
+      en: Check in the bank's document that all these payments were made. They leave the list of payments to check, and are not sent again. If one was not made, record its return first.
+    done: {kk: "Төлем расталды", ru: "Выплата подтверждена", en: "The payment is confirmed"}
+    fields:
+      lines: {title: {kk: "Төлемдер", ru: "Выплаты", en: "Payments"}}
   record-return:
     routine: true
     title: {kk: "Артық төленген ақша қайтарылды", ru: "Излишне выплаченное вернули", en: "Record a repayment"}
@@ -274,6 +283,9 @@ problems:
   return-not-contradicted:
     title: {kk: "Бұл қайтаруды растаудың қажеті жоқ", ru: "Этот возврат не нужно подтверждать", en: "This return needs no confirmation"}
     fix: {kk: "Қазынашылық төленді деп хабарлаған төлемді таңдаңыз.", ru: "Выберите выплату, которую казначейство считает выплаченной.", en: "Choose a payment that the treasury reports as paid."}
+  no-line-to-check:
+    title: {kk: "Растайтын төлем жоқ", ru: "Нет выплаты, которую нужно подтвердить", en: "No payment needs this confirmation"}
+    fix: {kk: "Бетті жаңартыңыз: төлемнің нәтижесі белгілі болған шығар.", ru: "Обновите страницу: возможно, результат выплаты уже известен.", en: "Reload the page: the payment may have got its outcome."}
   payment-awaits-check-of-return:
     title: {kk: "Қайтты деп жазылған төлемді қазынашылық төленді деп хабарлады", ru: "Казначейство считает выплаченной сумму, записанную как возврат", en: "The treasury reports a returned payment as paid"}
     detail: {kk: "Өтініш нөмірі: {number}.", ru: "Номер заявления: {number}.", en: "In application {number}."}
@@ -324,9 +336,15 @@ problems:
   stop-was-quashed:
     title: {kk: "Бұл тоқтатудың күші шағым бойынша жойылған", ru: "Это прекращение отменено по жалобе", en: "A complaint has cancelled this stop"}
     fix: {kk: "Сол негіз бен сол күн бойынша қайта тоқтатуға болмайды. Жаңа негіз туындаса, оның күнін көрсетіңіз.", ru: "По тому же основанию и с того же дня прекратить снова нельзя. Если возникло новое основание, укажите его день.", en: "The same ground and day cannot be used again. If a new ground has arisen, enter its day."}
+  paid-sum-not-claimable:
+    title: {kk: "Бұл негіз бойынша төленген сома талап етілмейді", ru: "По этому основанию выплаченную сумму не требуют", en: "This ground does not claim a paid sum back"}
+    fix: {kk: "Басқа негізді таңдаңыз немесе қайтару талабын алып тастаңыз.", ru: "Выберите другое основание или уберите требование о возврате.", en: "Choose another ground, or leave the claim out."}
   nothing-to-stop:
     title: {kk: Ол күні тоқтататын ештеңе қалмайды, ru: К этому дню прекращать уже нечего, en: By that day nothing is left to stop}
-    fix: {kk: Күнді тексеріңіз., ru: Проверьте день., en: Check the day.}
+    fix:
+      kk: Күнді тексеріңіз. Қағидалар негіз туындаған айды сақтаса, соңғы айдағы негіз ештеңені тоқтатпайды.
+      ru: Проверьте день. Если правила сохраняют месяц основания, то основание в последнем месяце ничего не прекращает.
+      en: Check the day. If the rules keep a ground's own month due, a ground in the last month stops nothing.
   returned-too-much:
     title: {kk: Артық төленгені бұдан аз, ru: Излишне выплачено меньше, en: The repayment is larger than the amount owed}
     detail: {kk: "Қайтарылуға тиісі: {owed:money} теңге. Алушыға кері төленетіні: {surplus:money} теңге.", ru: "Осталось вернуть: {owed:money} тенге. Получателю выплатят обратно {surplus:money} тенге.", en: "Still owed: {owed:money} tenge. {surplus:money} tenge would be paid back."}

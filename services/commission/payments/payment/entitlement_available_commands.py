@@ -22,8 +22,10 @@ from services.commission.benefits.entitlement.refusals import (
     RepaymentExceedsDebt,
     ReturnAlreadyRecorded,
 )
+from services.commission.benefits.entitlement.stop_rules import list_codes_open_to_claim
 from services.commission.benefits.entitlement.values import SentPayment
 from services.commission.benefits.stop import api as circumstances
+from services.commission.payments.order.replaced_lines import ReplacedLine, confirm_arrival
 from shared.case.case import Case
 from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit, is_granted_in_kind
 from shared.texts.amounts import format_money
@@ -36,7 +38,9 @@ NUMBER_CHOICE_SCHEMA = text_field(send_blank=True)
 """A form's options are texts, even if they are numbers."""
 
 
-def offer_entitlement_commands(chain: BenefitChain, payout: Payout, language: Language) -> Iterator[CandidateCommand]:
+def offer_entitlement_commands(
+    chain: BenefitChain, payout: Payout, lines: list[ReplacedLine], language: Language
+) -> Iterator[CandidateCommand]:
     entitlement = payout.entitlement
     today = payout.until
     case = chain.case
@@ -58,21 +62,33 @@ def offer_entitlement_commands(chain: BenefitChain, payout: Payout, language: La
     returnable = entitlement.unreturned_payments
     if returnable and not is_granted_in_kind(case):
         yield _offer_to_record_returned_payment(chain, entitlement, returnable, today)
+    if lines:
+        labels = _list_payment_choices(case, [part for line in lines for part in line.parts]).values()
+        yield CandidateCommand(
+            "confirm-arrival", confirm_arrival, path_params, summary_values={"lines": "; ".join(labels)}
+        )
     yield from _offer_to_settle_returns(case, entitlement)
-    yield from _offer_stop_commands(entitlement, grounds, today)
+    yield from _offer_stop_commands(chain, entitlement, grounds, today)
     yield from _offer_to_undo_later_stops(entitlement, grounds, language)
     yield from _offer_repayment_commands(chain, entitlement)
     yield from _offer_debt_commands(chain, entitlement)
 
 
-def _offer_stop_commands(entitlement: Entitlement, grounds: dict[str, str], today: date) -> Iterator[CandidateCommand]:
+def _offer_stop_commands(
+    chain: BenefitChain, entitlement: Entitlement, grounds: dict[str, str], today: date
+) -> Iterator[CandidateCommand]:
     path_params = {"entitlement": entitlement.key}
+    stops = chain.case.procedure.gives.stops if chain.case.procedure.gives else ()
+    sparing = [grounds[stop.code] for stop in stops if stop.is_own_month_due and entitlement.gives.every]
+    may_ask_claim = list_codes_open_to_claim(chain.case) and chain.has_sent_one_time_sum_by(today)
     if grounds:
         yield replace(
             CandidateCommand("stop-right", circumstances.stop_benefit_payments, path_params)
             if entitlement.gives.last
             else CandidateCommand("stop-payments", circumstances.stop_benefit_payments, path_params),
             choices={"ground": grounds},
+            omitted_fields=() if may_ask_claim else ("claims_paid_sum",),
+            summary_values={"own_month_due": "; ".join(sparing)} if sparing else {},
             example={"since": min(entitlement.gives.first, today).isoformat()},
             example_refusals=(BenefitAlreadyStopped,),
         )
