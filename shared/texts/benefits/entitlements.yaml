@@ -339,6 +339,13 @@ problems:
   paid-sum-not-claimable:
     title: {kk: "Бұл негіз бойынша төленген сома талап етілмейді", ru: "По этому основанию выплаченную сумму не требуют", en: "This ground does not claim a paid sum back"}
     fix: {kk: "Басқа негізді таңдаңыз немесе қайтару талабын алып тастаңыз.", ru: "Выберите другое основание или уберите требование о возврате.", en: "Choose another ground, or leave the claim out."}
+  claim-needs-hearing:
+    title: {kk: "Төленген ақша тыңдаусыз талап етілмейді", ru: "Выплаченное нельзя потребовать без заслушивания", en: "Paid money cannot be claimed without a hearing"}
+    detail: {kk: "Өтініш нөмірі: {number}.", ru: "Номер заявления: {number}.", en: "In application {number}."}
+    fix:
+      kk: "Басшы сол істе тағайындаудың күшін жою немесе ақшаны қайтару талабы туралы хабарлайды. Төленбегені қалса, оны көмектің бетінде тоқтатыңыз."
+      ru: "Руководитель объявляет в этом деле об отмене назначения или о требовании вернуть деньги. Если что-то ещё не выплачено, прекратите это на странице помощи."
+      en: "The head announces a revocation or a demand in that case. If anything is still unpaid, stop it on the benefit's page."
   nothing-to-stop:
     title: {kk: Ол күні тоқтататын ештеңе қалмайды, ru: К этому дню прекращать уже нечего, en: By that day nothing is left to stop}
     fix:

@@ -14,9 +14,9 @@ commands:
     routine: true
     title: {kk: "Төлеуді тоқтату", ru: "Прекратить выплаты", en: "Stop the payments"}
     effect:
-      kk: Негіз туындаған айдан бастап, ал қағидалар сол айды сақтаса, келесі айдан бастап төленбейді. Артық төленгені есептеліп, алушыға хабарланады. Қайтыс болу сияқты түпкілікті негіз оның барлық төлемін тоқтатады.
-      ru: Выплаты прекращаются с месяца, в котором возникло основание, или со следующего, если правила сохраняют этот месяц. Излишне выплаченное посчитают и сообщат получателю. Окончательное основание, такое как смерть, прекращает все его выплаты.
-      en: Payments stop from the month in which the ground arose, or from the next if the rules keep that month due. Any overpayment is calculated, and the recipient is notified. A permanent ground, such as death, stops all of this person's payments.
+      kk: Негіз туындаған айдан бастап, ал қағидалар сол айды сақтаса, келесі айдан бастап төленбейді. Артық төленгені есептеліп, алушыға хабарланады. Қайтыс болу сияқты түпкілікті негіз оның барлық төлемін тоқтатады. Мекемеде тыңдау міндетті болса, жалған мәліметтер бойынша тек төленбегені тоқтатылады, ал төленгенін басшы талап етеді.
+      ru: Выплаты прекращаются с месяца, в котором возникло основание, или со следующего, если правила сохраняют этот месяц. Излишне выплаченное посчитают и сообщат получателю. Окончательное основание, такое как смерть, прекращает все его выплаты. Если в учреждении обязательно заслушивание, за ложные сведения прекращается только невыплаченное, а выплаченное требует руководитель.
+      en: Payments stop from the month in which the ground arose, or from the next if the rules keep that month due. Any overpayment is calculated, and the recipient is notified. A permanent ground, such as death, stops all of this person's payments. If the office requires hearings, false data stops only what is unpaid, and the head claims the rest.
     done: {kk: "Төлемдер тоқтатылды", ru: "Выплаты прекращены", en: "The payments are stopped"}
     fields:
       ground: {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground"}}

@@ -389,6 +389,10 @@ class Chain:
             del payable[REFUND]
         return payable
 
+    def list_paid_slots(self) -> set[date]:
+        """They include those for which a successor has counted other money."""
+        return {*self.sent, *(self.retained - self._find_gaps()[0])} - {REFUND}
+
     def list_held_slots(self) -> set[date]:
         """A grant holds a slot while money for it is due or kept."""
         return {*self.entitled, *(slot for slot in self._find_kept() if (slot == ONCE) == (ONCE in self.granted))}

@@ -314,6 +314,8 @@ class Ledger:
         self.reports.append((fact.body["number"], stop))
         for chain in self._list_chains_of(fact.body["number"]):
             chain.undone.discard(stop)
+            if chain.is_reached_by(stop) and self._needs_hearing(chain, stop):
+                raise Objection("paid money is claimed for false data without a hearing")
             if chain.is_reached_by(stop) and chain.is_claimed_by(stop):
                 chain.enter_stop(stop)
 
@@ -322,8 +324,24 @@ class Ledger:
         stop = Stop(fact.get_date("since"), fact.body["ground"])
         if stop.ground == "death":
             self.report(replace(fact, body=fact.body | {"number": chain.applicant}))
+        elif self._needs_hearing(chain, stop):
+            day = fact.day if ONCE in chain.granted else law.add_months(max(chain.list_paid_slots()), 1)
+            chain.enter_stop(Stop(day, stop.ground), may_claim=False)
         elif chain.decisions and stop not in chain.quashed:
             chain.enter_stop(stop)
+
+    def _needs_hearing(self, chain: Chain, stop: Stop) -> bool:
+        """Claiming paid money for false data does. The people on a list are not heard."""
+        if not (self.policies.get("hearing") and stop.ground == law.CLAIMING_GROUND and chain.decisions):
+            return False
+        if chain.kind == "list" or stop in chain.stops:
+            return False
+        unstopped = replace(deepcopy(chain), stops=set())
+        stopped = deepcopy(unstopped)
+        stopped.enter_stop(stop)
+        return stopped.excess.total() > unstopped.excess.total() or any(
+            slot >= stop.month for slot in chain.list_paid_slots()
+        )
 
     def lift(self, fact: Fact) -> None:
         """A mistake concerns the ground's latest report. If the ground has ended, all its reports go and the stops stay."""

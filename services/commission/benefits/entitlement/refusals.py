@@ -316,6 +316,12 @@ class PaidSumNotClaimable(Refused):
     field = "/claims_paid_sum"
 
 
+class ClaimNeedsHearing(Refused):
+    """Under the policy `hearing`, only a revocation or a demand claims paid money in the case `number` for false data."""
+
+    param_names = ("number",)
+
+
 class UnknownStop(BenefitStopReasonNotRecorded, code="unknown-stop"):
     """The benefit has no stop with this id and ground, or it was already undone."""
 

@@ -33,13 +33,17 @@ def is_money_claimed_for_false_data(
 ) -> bool:
     """Return whether a new stop would claim any paid money for false data.
 
-    That is the general law's ground of a revocation, and any other on which the act or the executor claims a paid sum.
+    That is the general law's ground of a revocation, and any temporary one on which the act or the executor claims a
+    paid sum.
     """
     ground = find_stop_ground(chain.case, circumstance.ground)
-    if not (ground and (is_claim_asked or is_paid_sum_claimed(ground) or is_ground_of_revocation(ground.code))):
+    if ground is None or ground.for_good or chain.ends_before(circumstance.ground, circumstance.since):
         return False
-    if chain.ends_before(circumstance.ground, circumstance.since):
+    if not (is_claim_asked or is_paid_sum_claimed(ground) or is_ground_of_revocation(ground.code)):
         return False
+    newest = chain.entitlements[-1]
+    if newest.gives.every and any(month >= circumstance.since.replace(day=1) for month in newest.chain_share.earlier):
+        return True  # An earlier case's money may count for later months than it was sent for.
     claims = is_paid_sum_claimed_by(chain, circumstance, is_claim_asked=is_claim_asked)
     return bool(list_months_claimed_from_chain(chain.entitlements, circumstance, chain.case, claims_paid_sum=claims))
 

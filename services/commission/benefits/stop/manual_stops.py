@@ -26,6 +26,7 @@ from services.commission.benefits.entitlement.stop_rules import (
     is_paid_sum_claimed_by,
     list_codes_open_to_claim,
 )
+from services.commission.benefits.entitlement.unheard_claims import does_claim_need_hearing, spare_paid_money
 from services.commission.benefits.entitlement.updates import (
     get_payee_pseudonym,
     load_benefit_recipients,
@@ -55,7 +56,7 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
     """Stop the payments of a granted benefit for a legal reason, such as moving away.
 
     Raises UnknownRefusalGround, PaidSumNotClaimable, BenefitStopDateInFuture, DateTooLongBeforeApplication,
-    StopWasQuashed, BenefitAlreadyStopped or BenefitEndsBeforeStopDate.
+    ClaimNeedsHearing, StopWasQuashed, BenefitAlreadyStopped or BenefitEndsBeforeStopDate.
     """
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
     if (ground := find_stop_ground(case, command.ground)) is None:
@@ -69,18 +70,21 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
     if entitlement.annulled:
         raise BenefitEndsBeforeStopDate
     chain, rows_before = await load_chain(work, case, entitlement), len(work.pending_rows)
-    if chain.was_stop_quashed(command.ground, command.since):
-        raise StopWasQuashed
     reason = ReasonToStopBenefits(command.ground, command.since, acting.account)
+    claims = is_paid_sum_claimed_by(chain, reason, is_claim_asked=command.claims_paid_sum)
+    if await does_claim_need_hearing(work, chain, reason, is_claim_asked=command.claims_paid_sum):
+        reason = spare_paid_money(chain, reason, case.calendar.to_local_date(work.now))
+        claims = False
+    if any(chain.was_stop_quashed(command.ground, since) for since in (command.since, reason.since)):
+        raise StopWasQuashed
     if ground.for_good:
         await stop_benefit_for_recorded_reasons(work, case, entitlement, [reason])
     elif not chain.ends_before(command.ground, command.since):
-        claims = is_paid_sum_claimed_by(chain, reason, is_claim_asked=command.claims_paid_sum)
         await stop_chain(work, chain, reason, claims_paid_sum=claims)
     if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground):
         await stop_all_entitlements(work, recipient, reason)
     if len(work.pending_rows) == rows_before:
-        same = entitlement.find_payment_stop(command.ground, command.since)
+        same = entitlement.find_payment_stop(command.ground, reason.since)
         raise BenefitAlreadyStopped(since=same.since) if same else BenefitEndsBeforeStopDate
     return str(key)
 
