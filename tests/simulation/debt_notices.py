@@ -51,10 +51,17 @@ async def _list_possible_states(record: NoticeRecord, cases: list[KnownCase]) ->
         state._replace(running_demands=frozenset(one["id"] for one in demands if now <= _count_time_to_repay(one, off)))
         for off in (days_off, days_off ^ record.moved_days)  # A stated deadline stays when a day off is moved.
     ]
+    record.situations[f"debt waits for: {_name_wait(states[0])}"] += 1
     if not office.system.is_settled:  # The paying service may know of more or of fewer deliveries.
         states += [DebtNotices(running_demands=one.running_demands) for one in states]
         states += [DebtNotices(), DebtNotices(is_delivered=False)]
     return list(dict.fromkeys(states))
+
+
+def _name_wait(state: DebtNotices) -> str:
+    if not state.is_delivered:
+        return "a delivery"
+    return "a review" if state.is_early else "the time to repay" if state.running_demands else "nothing"
 
 
 def _awaits_notice_of_grant(successor: Case) -> bool:
