@@ -20,7 +20,15 @@ from tests.simulation.player import COMMANDS_THAT_CHOOSE_A_BENEFIT, Player, need
 from tests.simulation.progress import ACTORS_BY_STEP_KIND, FORWARD_COMMANDS, LAST_RESORT_COMMANDS, OFFICIALS, Progress
 from tests.simulation.system import FAILPOINTS
 from tests.simulation.takeover import choose_row
-from tests.simulation.time_limits import CABINET_CHANCE, MAIL_STATES, STORIES, TimeLimitStory, choose_email
+from tests.simulation.time_limits import (
+    CABINET_CHANCE,
+    DEBT_STORIES,
+    MAIL_STATES,
+    STORIES,
+    DebtStory,
+    TimeLimitStory,
+    choose_email,
+)
 from tests.simulation.typed_fields import choose_typed_answers
 from tests.simulation.undoing import UNDOING_COMMANDS
 from tests.simulation.world import LAST_DAY, KnownCase
@@ -63,6 +71,7 @@ DETOUR_CHANCE = 0.6
 DELIVERY_CHANCE = 0.5
 HAND_OVER_CHANCE = 0.3
 TIME_LIMIT_STORIES = 2
+DEBT_STORY_CHANCE = 0.6
 MOVES_THAT_NO_CLIENT_RETRIES = ("wait", "edition", "calendar", "figure", "mci", "cabinet")
 SERVICE_BY_EXPERTS_DETOUR = {"ask-applicant": "intake", "answer-expert": "intake", "keep-draft": "expertise"}
 WEIGHT_BY_COMMAND = {
@@ -134,6 +143,11 @@ class Scheduler:
                 yield self._register("direct"), None  # Little is left to do in the other cases.
         for story in self.channels.sample(STORIES, TIME_LIMIT_STORIES) if self.has_deliveries else ():
             async for move in TimeLimitStory(self.progress, self.channels, story).choose_moves():
+                yield move if move.name else self._add_faults(move), None
+        if self.has_deliveries and self.channels.random() < DEBT_STORY_CHANCE:
+            async for move in DebtStory(
+                self.progress, self.channels, self.channels.choice(DEBT_STORIES)
+            ).choose_moves():
                 yield move if move.name else self._add_faults(move), None
         if self.random.random() < EVALUATION_CHANCE:
             async for move, offer in choose_evaluation_moves(self.progress, self.random):

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from random import Random
 from string import ascii_uppercase
 
+from tests.simulation.demands import BENEFIT_REPAYMENTS, repay_any_sum
 from tests.simulation.mail import UNKNOWN_ADDRESS, WORKING_ADDRESS
 from tests.simulation.moves import Move
 from tests.simulation.office import POVERTY_LINES, Json
@@ -12,7 +13,11 @@ from tests.simulation.progress import Progress
 from tests.simulation.world import LAST_DAY
 
 STORIES = ("refusal", "protocol", "revocation", "reduction", "corrections", "documents", "contract", "complaint")
-KIND_BY_STORY = {"refusal": "direct", "revocation": "direct", "complaint": "direct", "reduction": "calculated"}
+DEBT_STORIES = ("reduction", "demand")
+KIND_BY_STORY = dict.fromkeys(("refusal", "revocation", "complaint"), "direct") | dict.fromkeys(
+    DEBT_STORIES, "calculated"
+)
+DAYS_BETWEEN_PAY_LISTS = ((20, 28, 30), (3, 25))
 WAITS_BY_STORY = {"contract": (1, 7, 14, 15), "complaint": (95,)}
 SHORT_WAITS = (1, 1, 2, 3, 5)
 MAIL_STATES = ("accepts", "accepts", "away", "away", "refuses")
@@ -103,6 +108,7 @@ class TimeLimitStory:
             "protocol": [Move("approve-protocol", "chair", commission)],
             "revocation": [Move("intend-revocation", at=intake), Move("revoke-grant", at=intake)],
             "reduction": [replace(reduction, enter=reduction.enter | {"announce": True}), reduction],
+            "demand": [Move("intend-demand", at=intake, enter={"sum": "1000"}), Move("demand-repayment", at=intake)],
             "corrections": [Move("ask-for-corrections", at=intake), Move("refuse", at=intake)],
             "documents": [Move("admit", at=intake), Move("record-missed", at=intake)],
             "contract": [Move("close-case", at=commission)],
@@ -132,3 +138,30 @@ class TimeLimitStory:
         ]
         weights, news = zip(*weighted, strict=True)
         return self.random.choices(news, weights)[0]
+
+
+class DebtStory(TimeLimitStory):
+    """A paid month is reduced or demanded back, and the office makes pay lists while the notices are on their way."""
+
+    async def choose_moves(self) -> AsyncIterator[Move]:
+        for move in self._register():
+            yield move
+        if self.name not in self.world.cases:
+            return
+        async for move in self._go_to_notice():
+            yield move
+        pay = Move("draw-pay-list", at="payments")
+        announcement, decision = self._list_commands()
+        yield pay
+        yield announcement
+        yield Move("record-hand-over", at=f"notification {self.name}", nth=1, enter={"way": "in-person", "on": "day+0"})
+        yield Move("wait", enter={"days": 7})
+        yield decision
+        for days in DAYS_BETWEEN_PAY_LISTS if self.world.today < LAST_DAY else ():
+            for move in (*self._choose_news(), *self._choose_news()):
+                yield replace(move, nth=self.random.choice((0, 0, 1)) if move.at else 0)
+            yield Move("wait", enter={"days": self.random.choice(days)})
+            yield pay
+        if self.random.random() < 0.5:
+            for move in repay_any_sum(self.random, BENEFIT_REPAYMENTS, f"benefit {self.name}", {"on": "day-20"}):
+                yield move
