@@ -37,6 +37,7 @@ from shared.web.read_your_writes import ReadYourWrites
 
 COMMAND_NAMES_WITH_APPLICANT_DATA = (
     "correct-registration",
+    "correct-phone",
     "register-again",
     "revoke-grant",
     "demand-repayment",

@@ -5,6 +5,9 @@ import unicodedata
 
 from shared.texts.pasted import remove_separators_from_pasted_number
 
+PHONE_PATTERN = r"^\+[1-9][0-9]{7,14}$"
+_PHONE_LIST_SEPARATOR_PATTERN = re.compile(r"[,;/\\\n]|\s(?:и|или|және|немесе|and|or)\s")
+_JOINED_PHONES_PATTERN = re.compile(r"\+?[78](7[0-9]{9})(?:\+?[78]7[0-9]{9})+")
 _PHONE_SEPARATORS_PATTERN = re.compile(r"[().]+")
 _KAZAKHSTAN_PHONE_PATTERN = re.compile(r"(?:\+?[78])?(7[0-9]{9})")
 """Kazakhstan's phone numbers begin with 7. Inside the country they are dialled with the prefix 8."""
@@ -22,6 +25,20 @@ def normalize_phone(value: object) -> object:
 def has_valid_phone_length(phone: str) -> bool:
     """Return False if a normalised phone number begins with +7 and does not continue with exactly ten digits."""
     return not phone.startswith("+7") or len(phone) == len("+77015550123")
+
+
+def find_first_phone(text: str) -> str | None:
+    """Return the first full number of a list such as `2-15-43, 8 701 555 01 23`, normalised.
+
+    Numbers that only spaces separate must all be full, because a short one would borrow digits from the next.
+    """
+    for part in _PHONE_LIST_SEPARATOR_PATTERN.split(text):
+        phone = str(normalize_phone(part))
+        if joined := _JOINED_PHONES_PATTERN.fullmatch(phone):
+            return f"+7{joined[1]}"
+        if re.fullmatch(PHONE_PATTERN, phone) and has_valid_phone_length(phone):
+            return phone
+    return None
 
 
 def trim_invisible_characters_at_ends(value: object) -> object:

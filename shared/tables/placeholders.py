@@ -12,10 +12,11 @@ _WORDS_MEANING_NO_VALUE = """
     не открыт, пусто, прочерк, нет данных, данных нет, данные отсутствуют, нет сведений, сведений нет, нет информации,
     сведения отсутствуют, без отчества, нет отчества, отчества нет, отчество отсутствует, без фамилии, без адреса,
     нет адреса, адреса нет, без счёта, нет счёта, счёта нет, счёт отсутствует,
+    без телефона, нет телефона, телефона нет, телефон отсутствует, нет номера, номера нет,
     жоқ, болмайды, белгісіз, көрсетілмеген, анықталмаған, ашылмаған, дерек жоқ, деректер жоқ, дерегі жоқ, мәлімет жоқ,
-    мәліметтер жоқ, мәліметі жоқ, ақпарат жоқ, әкесінің аты жоқ, мекенжайы жоқ, шот жоқ, шоты жоқ,
+    мәліметтер жоқ, мәліметі жоқ, ақпарат жоқ, әкесінің аты жоқ, мекенжайы жоқ, шот жоқ, шоты жоқ, телефон жоқ, телефоны жоқ,
     not applicable, not available, not specified, not given, no data, unknown, missing, absent, empty, undefined,
-    no patronymic, no middle name, no address, no account
+    no patronymic, no middle name, no address, no account, no phone, no telephone
 """
 _SHORT_WORDS_MEANING_NO_VALUE = "отс, нд, бо, бн, ну, нп, бос, na, nd, no, nil, nan, none, null, net, x, xx, xxx, 0"
 """Short words for "no value" that can also be a person's name or initials, such as Na or «Н.Д.».

@@ -22,6 +22,7 @@ from shared.contracts.delivery import (
     SmsNotDelivered,
 )
 from shared.contracts.hearing import ApplicantObjected
+from shared.contracts.intake import RegistrationCorrected
 from shared.contracts.notification import NoticeDelivered, NoticeNotDelivered
 from tests.notification.case_of_today import CaseOfToday, announce, personal
 from tests.support.law_today import local_time
@@ -116,6 +117,15 @@ def test_clerk_waits_four_working_hours_for_a_channel_that_has_not_failed(outcom
     [notice] = list_undelivered_notices(story.case)
     assert list_channels_worth_waiting_for(story.case, notice) == channels
     assert calculate_end_of_wait(story.case, notice) == march("06 09:30")
+
+
+@pytest.mark.parametrize(("removed", "is_delivered"), [("05 17:00", False), ("06 17:00", True)])
+def test_sms_that_arrives_after_the_removal_of_the_number_delivers_nothing(removed, is_delivered):
+    story = CaseOfToday().bring_to_decision()
+    record(story, announce(story, "2026-03-05 15:00"), "sms-accepted 05", "sms 06")
+    change = {"field": "applicant.phone", "was": personal("+77015550123"), "now": personal(""), "reason": "-"}
+    story.add(RegistrationCorrected(happened_at=march(removed), **change), "intake")
+    assert (list_undelivered_notices(story.case) == []) is is_delivered
 
 
 def test_e_mail_does_not_deliver_a_question_but_the_letter_prints_it():

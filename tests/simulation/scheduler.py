@@ -73,6 +73,7 @@ WEIGHT_BY_COMMAND = {
     **dict.fromkeys(("ask-applicant", "answer-expert", "keep-draft"), 0.3),
     **dict.fromkeys(("replace-documents", "name-executor", "register-again", "remove-scan", "correct-note"), 0.03),
     "replace-contract-scan": 0.03,
+    "correct-phone": 0.01,
     **dict.fromkeys(("withdraw", "annul-registration", "cancel-sitting", "take-off-item", "set-budget"), 0.15),
     **dict.fromkeys(
         ("correct-registration", "reverse-takeover", "take-stop-back", "record-court-decision", "drop-revocation"), 0.3

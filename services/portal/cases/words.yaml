@@ -56,6 +56,10 @@ thread-no-cabinet:
   kk: Өтініш беруші кабинетін ашпаған, сондықтан хабарламаңызды көрмейді. Оған қоңырау шалыңыз.
   ru: У заявителя нет кабинета, поэтому ваше сообщение до него не дойдёт. Сообщите по телефону.
   en: The applicant has not opened a cabinet and will not see your message. Telephone them.
+thread-no-cabinet-or-phone:
+  kk: Өтініш беруші кабинетін ашпаған, сондықтан хабарламаңызды көрмейді. Оған жеке өзіне немесе поштамен хабарлаңыз.
+  ru: У заявителя нет кабинета, поэтому ваше сообщение до него не дойдёт. Сообщите лично или по почте.
+  en: The applicant has not opened a cabinet and will not see your message. Tell them in person or by post.
 thread-document-asked: {kk: "Қайта сұралды", ru: "Запрошен заново", en: "Asked for again"}
 thread-document-replaced: {kk: "Құжат ауыстырылды", ru: "Документ заменён", en: "Document replaced"}
 thread-earlier-file: {kk: "Бұрынғы файл", ru: "Прежний файл", en: "Earlier file"}
@@ -116,7 +120,7 @@ incomplete-outside-call: {kk: "Жүгінген кезде қабылдау аш
 
 # Contacts and earlier help.
 person-address: {kk: "Мекенжайы", ru: "Адрес", en: "Address"}
-person-no-address: {kk: "көрсетілмеген, телефонмен сұраңыз", ru: "не указан, уточните по телефону", en: "not given; ask by telephone"}
+person-no-address: {kk: "көрсетілмеген, өтініш берушіден сұраңыз", ru: "не указан, уточните у заявителя", en: "not given; ask the applicant"}
 person-telephone: {kk: "Телефон", ru: "Телефон", en: "Telephone"}
 person-iin: {kk: "ЖСН", ru: "ИИН", en: "IIN"}
 person-bin: {kk: "БСН", ru: "БИН", en: "BIN"}

@@ -10,6 +10,7 @@ from shared.case.events import CaseEvent
 from shared.contracts.conversation import MessagePosted
 from shared.contracts.delivery import NoticeHandedOver, NoticeShown, SmsDelivered
 from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived
+from shared.contracts.intake import RegistrationCorrected
 from shared.contracts.notification import ApplicantNotified, NoticeDelivered
 from shared.contracts.result import ResultIssued
 from shared.contracts.revocations import RevocationNoticeDelivered
@@ -70,6 +71,16 @@ def is_text_only_in_cabinet(case: Case, notice: UUID) -> bool:
     return notice in case.events and isinstance(case.events[notice].body, MessagePosted)
 
 
+def _was_phone_removed(case: Case, at: datetime) -> bool:
+    """The gateway may still deliver an SMS after the clerk has removed the number as somebody else's."""
+    corrections = {
+        event.version: event.body.now.text
+        for event in case.events.values()
+        if isinstance(event.body, RegistrationCorrected) and event.body.field == "applicant.phone" and event.at <= at
+    }
+    return bool(corrections) and corrections[max(corrections)] == ""
+
+
 def _iter_deliveries(case: Case, notice: UUID) -> Iterator[tuple[CaseEvent, NoticeWay, datetime]]:
     stated: list[tuple[CaseEvent, NoticeWay, datetime]] = []
     for event in case.events.values():
@@ -83,7 +94,7 @@ def _iter_deliveries(case: Case, notice: UUID) -> Iterator[tuple[CaseEvent, Noti
                 continue
             case NoticeDelivered():
                 yield event, "email", event.at
-            case SmsDelivered():
+            case SmsDelivered() if not _was_phone_removed(case, event.at):
                 yield event, "sms", event.at
             case ApplicantNotified(channel="paper", awaits_hand_over=False) | ResultIssued(channel="paper"):
                 yield event, "paper", event.at

@@ -6,7 +6,7 @@
   #set par(justify: false)
   #pair(said.provider)
   #v(2mm)
-  #strong(said.applicant.name) \ #said.applicant.number.kk / #said.applicant.number.ru \ #said.applicant.phone, #said.applicant.contact
+  #strong(said.applicant.name) \ #said.applicant.number.kk / #said.applicant.number.ru \ #if said.applicant.phone != "" [#said.applicant.phone, ]#said.applicant.contact
 ])
 #titled([Мемлекеттік қызметке #claim.kk], [#capital(claim.ru) на оказание государственной услуги])
 

@@ -65,13 +65,24 @@ commands:
       en: The case keeps the earlier value and the reason for the change.
     done: {kk: "Тіркеудегі қате түзетілді", ru: "Ошибка в регистрации исправлена", en: "The registration is corrected"}
     fields:
-      reason:
+      reason: &correction-reason
         title: {kk: "Түзету себебі", ru: "Причина исправления", en: "Reason for the change"}
         hint: {kk: "Адамдардың атын жазбаңыз", ru: "Не называйте имён", en: "Do not name any person"}
       project: {title: {kk: "Жоба туралы деректер", ru: "Сведения о проекте", en: "Project details"}}
       payment:
         title: {kk: "Төлемнің жаңа тәсілі", ru: "Новый способ выплаты", en: "New way of payment"}
         hint: {kk: "Бұрынғысы дұрыс болса, бос қалдырыңыз", ru: "Если прежний верен, оставьте пустым", en: "Leave it empty if the present one is right"}
+  correct-phone:
+    section: mistake
+    routine: true
+    title: {kk: "Телефонды өзгерту немесе алып тастау", ru: "Изменить или убрать телефон", en: "Change or remove the telephone"}
+    effect:
+      kk: SMS жаңа нөмірге жіберіледі. Өріс бос қалса, SMS жіберілмейді.
+      ru: SMS будут приходить на новый номер. Если поле пусто, SMS не отправляются.
+      en: SMS will go to the new number. If the field is empty, none is sent.
+    done: {kk: "Телефон туралы дерек сақталды", ru: "Сведения о телефоне сохранены", en: "The change of the telephone is saved"}
+    fields:
+      reason: *correction-reason
   name-representative:
     routine: true
     title: {kk: "Өкілді ауыстыру", ru: "Сменить представителя", en: "Change the representative"}

@@ -106,6 +106,11 @@ class TestCorrectingDataEntryErrors:
             ("Наубайхана", "Наубайхана мен дүкен"),
         ]
 
+    async def test_correction_removes_the_phone(self, counter: IntakeClient) -> None:
+        application = await counter.register_application()
+        await counter.post(f"/applications/{application}/corrections", {"reason": "a neighbour's", "phone": "жоқ"})
+        assert (await counter.get_application(application))["applicant"]["phone"] is None
+
     async def test_correction_to_the_same_value_publishes_nothing(self, counter: IntakeClient) -> None:
         application = await counter.register_application()
         body = {"reason": "misheard", "name": "Асқар Бейсенов", "project": {"amount": "3000000.00"}}

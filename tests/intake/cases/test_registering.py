@@ -147,6 +147,12 @@ class TestRegistration:
         data = (await counter.get_application(await counter.register_application(applicant=fields)))["applicant"]
         assert (data["phone"], data["email"]) == ("+77010000001", "askar@example.kz")
 
+    @pytest.mark.parametrize("typed", [{}, {"phone": ""}, {"phone": "Нет телефона"}])
+    async def test_applicant_without_a_phone_can_apply(self, counter: IntakeClient, typed: dict[str, str]) -> None:
+        fields = {name: value for name, value in applicant_body().items() if name != "phone"} | typed
+        data = await counter.get_application(await counter.register_application(applicant=fields))
+        assert data["applicant"]["phone"] is None
+
     async def test_applicant_without_an_email_can_apply(self, counter: IntakeClient) -> None:
         fields = {name: value for name, value in applicant_body().items() if name != "email"}
         assert (await counter.get_application(await counter.register_application(applicant=fields)))["applicant"][

@@ -71,6 +71,19 @@ def change_cell(heading: str, value: str) -> str:
     return f"{HEADINGS}\n{';'.join((CELLS | {heading: value}).values())}"
 
 
+@pytest.mark.parametrize(
+    ("cell", "kept"),
+    [
+        ("8 705 555 02 31, 8 747 555 02 32", "+77055550231"),
+        ("+7 (705) 555-02-31 87475550232", "+77055550231"),
+        ("2-15-43 / 8 747 555 02 32", "+77475550232"),
+        ("8 705 555 02 3 8 747 555 02 32", "8 705 555 02 3 8 747 555 02 32"),
+    ],
+)
+def test_first_full_phone_of_a_cell_is_kept(read, cell, kept) -> None:
+    assert read(f"{HEADINGS};Телефон\n{ROW};{cell}") == [EXPECTED | {"phone": kept}]
+
+
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_filled_template_needs_no_matching(read, catalogue: Catalogue, language) -> None:
     book = load_workbook(BytesIO(build_blank_workbook(catalogue, language)))

@@ -98,6 +98,13 @@ class TestSending:
         await scene.run_round()
         assert [sms["X-Kannel-To"] for sms in gateway.requests] == ["+77010000000"]
 
+    async def test_queued_sms_does_not_go_to_a_removed_number(self, scene: SmsScene, gateway: FakeKannel) -> None:
+        await scene.refuse()
+        await scene.project()
+        await scene.story.correct_registration("applicant.phone", "")
+        await scene.send()
+        assert (gateway.requests, await scene.list_outcomes()) == ([], ["no-mobile"])
+
     async def test_erased_applicant_gets_nothing(self, scene: SmsScene) -> None:
         await scene.refuse()
         await scene.project()

@@ -20,6 +20,7 @@ from services.intake.cases.application.body_rules import (
     list_documents_always_required,
 )
 from services.intake.cases.application.checklist import add_checklist_to_form
+from services.intake.cases.application.commands import CorrectRegistration
 from services.intake.cases.application.consent import build_data_consent_checkbox_schema
 from services.intake.cases.application.counter import (
     list_registering_office_codes,
@@ -143,7 +144,10 @@ def _build_send_materials_command(case: Case, language: Language) -> CandidateCo
 def _iter_correction_password_and_representative_commands(case: Case, language: Language) -> Iterator[CandidateCommand]:
     """Yield three commands: correct the registration, issue a password setup code, and name a representative."""
     path_params = {"application": case.application}
-    yield _build_registration_correction_command(case, language)
+    if handlers.keeps_contact_after_end(case):
+        yield _build_phone_correction_command(case)
+    else:
+        yield _build_registration_correction_command(case, language)
     representative = get_representative(case)
     code_preset = {} if representative and representative.until else {"representative": False}
     yield CandidateCommand("give-code", api.issue_password_code_on_receipt, path_params, code_preset)
@@ -162,6 +166,18 @@ def _iter_correction_password_and_representative_commands(case: Case, language: 
             schema=power_of_attorney_schema,
             example=EXAMPLE_REPRESENTATIVE,
         )
+
+
+def _build_phone_correction_command(case: Case) -> CandidateCommand:
+    return CandidateCommand(
+        "correct-phone",
+        handlers.correct_registration,
+        {"application": case.application},
+        omitted_fields=tuple(name for name in CorrectRegistration.model_fields if name not in ("reason", "phone")),
+        example={"phone": ""},
+        present_values={"phone": get_corrected_registration_fields(case)["applicant.phone"]},
+        is_partial=True,
+    )
 
 
 def _build_registration_correction_command(case: Case, language: Language) -> CandidateCommand:

@@ -12,6 +12,7 @@ from pydantic import (
     Field,
     JsonValue,
     ValidationInfo,
+    ValidatorFunctionWrapHandler,
     WrapValidator,
     model_validator,
 )
@@ -23,9 +24,15 @@ from services.intake.identity.account.commands import Email
 from shared.case.entered_answers import AnswersByPath
 from shared.contracts.common import Digest
 from shared.contracts.schema_names import published_as
-from shared.identity.contact import has_valid_phone_length, normalize_phone, trim_invisible_characters_at_ends
+from shared.identity.contact import (
+    PHONE_PATTERN,
+    has_valid_phone_length,
+    normalize_phone,
+    trim_invisible_characters_at_ends,
+)
 from shared.kernel.store.documents import MAX_FILES_PER_DOCUMENT, require_allowed_file_count
 from shared.procedure.format import MAX_CHECKLIST_QUESTIONS
+from shared.tables.placeholders import is_placeholder_for_no_value
 from shared.texts.languages import Language
 from shared.web.commands import (
     NORMALIZE_PASTED_TEXT,
@@ -51,8 +58,19 @@ def _require_valid_phone_length(phone: str, info: ValidationInfo) -> str:
 Phone = Annotated[
     str,
     BeforeValidator(normalize_phone),
-    Field(pattern=r"^\+[1-9][0-9]{7,14}$", examples=["+77015550123"]),
+    Field(pattern=PHONE_PATTERN, examples=["+77015550123"]),
     AfterValidator(_require_valid_phone_length),
+]
+
+
+def _accept_words_for_no_phone(value: object, check: ValidatorFunctionWrapHandler) -> object:
+    return "" if isinstance(value, str) and is_placeholder_for_no_value(value) else check(value)
+
+
+PhoneOrBlank = Annotated[Phone, WrapValidator(_accept_words_for_no_phone)]
+"""A person's number. An empty text, a dash or a word such as «нет» is read as an empty text."""
+OptionalPhone = Annotated[
+    PhoneOrBlank | None, Field(description="Omit it, or send an empty text, if the person has no telephone")
 ]
 EXAMPLE_SCAN_DIGEST = "9f86d081884c7d659a2feaa0c55ad015" * 2
 ScanDigest = Annotated[Digest, Field(examples=[EXAMPLE_SCAN_DIGEST])]
@@ -112,7 +130,7 @@ class ApplicantInput(Command):
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
     number: IinOrBin
     name: NameText
-    phone: Phone
+    phone: OptionalPhone = None
     email: Email | None = Field(None, description="If absent, notices go to the cabinet and on paper")
     language: Language
 
@@ -208,7 +226,11 @@ class CorrectRegistration(Command):
 
     reason: Annotated[NonEmptyInputText, Field(max_length=300, examples=["misspelt at the counter"])]
     name: NameText | None = None
-    phone: Phone | None = None
+    phone: PhoneOrBlank | None = Field(
+        None,
+        description="An empty text removes the number. It alone can also be corrected after the case has ended",
+        json_schema_extra={"send_blank": True},
+    )
     address: AddressText | None = None
     email: Annotated[Email, WrapValidator(lambda text, check: check(text) if text != "" else text)] | None = Field(
         None, description="An empty text removes the address", json_schema_extra={"send_blank": True}
@@ -221,6 +243,10 @@ class CorrectRegistration(Command):
     )
     payment: PaymentInput | None = None
     at: EffectiveTime = None
+
+    @property
+    def changes_only_phone(self) -> bool:
+        return {name for name, value in self if value is not None} <= {"reason", "at", "phone"}
 
     def changed_fields(self) -> Iterator[tuple[str, str]]:
         """Yield the name and new value of each field set in this request, except the application form's answers

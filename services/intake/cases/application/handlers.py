@@ -203,14 +203,19 @@ async def correct_registration(
 
     Names, contacts and payment details can be corrected until the case ends. The application form's answers can be
     corrected only until intake hands the case over, because other services base decisions on them. Answers to typed
-    fields and the household can be corrected until the application is decided.
+    fields and the household can be corrected until the application is decided. The telephone can be corrected later too,
+    because a benefit's notices keep going to it.
     """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     at = command.at or work.now
     work.actor = build_event_actor(caller, Role.CHANCELLERY, provider=case.registered.provider)
     fixed = select_answers_fixed_at_handover(case, command.project or {})
-    check = _require_intake_responsible_for_case if fixed else require_running_case
-    check(case, at, work.now)
+    if command.changes_only_phone and keeps_contact_after_end(case):
+        _require_time_since_receipt(case, at, work.now)
+    elif fixed:
+        _require_intake_responsible_for_case(case, at, work.now)
+    else:
+        require_running_case(case, at, work.now)
     application = await work.load_aggregate(Application, Application.create_id(case.application))
     if command.representative_name and get_representative(case) != case.registered.representative:
         raise RegistrationFieldNotFound
@@ -226,6 +231,12 @@ async def correct_registration(
     if application.fields[APPLICANT_NAME_FIELD] != old_name:
         await copy_corrected_name_to_account(work, acting, case, application.fields[APPLICANT_NAME_FIELD] or "")
     return save_application(work, application)
+
+
+def keeps_contact_after_end(case: Case) -> bool:
+    """Return whether the case has ended with a grant, so that the applicant may get further notices."""
+    ended = case.progress.ended
+    return ended is not None and ended.outcome == "granted" and not (case.is_erased or case.procedure.people)
 
 
 def _correct_address_and_payment(
@@ -362,6 +373,10 @@ def _iter_changed_form_answers(
 
 def require_running_case(case: Case, at: datetime, now: datetime) -> None:
     case.require_case_not_ended()
+    _require_time_since_receipt(case, at, now)
+
+
+def _require_time_since_receipt(case: Case, at: datetime, now: datetime) -> None:
     case.require_time_not_in_future(at, now)
     receipt = case.registered.moments["receipt"]
     if at < receipt:

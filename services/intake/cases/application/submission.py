@@ -247,7 +247,7 @@ def _build_stored_applicant(submitted: ApplicantInput, person: UUID) -> StoredAp
         person=person,
         number=Personal(person=person, text=submitted.number),
         name=Personal(person=person, text=submitted.name),
-        phone=Personal(person=person, text=submitted.phone),
+        phone=Personal(person=person, text=submitted.phone or ""),
         email=Personal(person=person, text=submitted.email or ""),
         language=submitted.language,
     )

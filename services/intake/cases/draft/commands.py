@@ -14,8 +14,8 @@ from services.intake.cases.application.commands import (
     FormAnswers,
     FormField,
     MoreScanDigests,
+    OptionalPhone,
     PaymentInput,
-    Phone,
     ProcedureDefinedCode,
     RepresentativeInput,
     ScanDigest,
@@ -74,7 +74,7 @@ class SetDraftApplicantDetails(Command):
     digest: ExpectedDraftDigest = None
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
     name: NameText
-    phone: Phone
+    phone: OptionalPhone = None
     email: Email
     language: Language
     unit: ProcedureDefinedCode | None = None

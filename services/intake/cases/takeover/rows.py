@@ -5,7 +5,7 @@ from typing import Annotated, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from services.intake.cases.application.commands import AddressText, Phone, ProcedureDefinedCode
+from services.intake.cases.application.commands import AddressText, PhoneOrBlank, ProcedureDefinedCode
 from shared.texts.languages import Language
 from shared.web.commands import PARSE_TENGE, NonEmptyInputLine, PlausibleDate, ShortInputLine
 from shared.web.household import HouseholdInput
@@ -31,7 +31,7 @@ class PersonRow(BaseRow):
     number: IinOrBin
     name: NameText
     old_number: NonEmptyInputLine | None = Field(None, description="The case's number in the old books")
-    phone: Phone | None = None
+    phone: PhoneOrBlank | None = None
     address: AddressText | None = None
     unit: ProcedureDefinedCode | None = Field(None, description="The code of the settlement")
     language: Language = "kk"

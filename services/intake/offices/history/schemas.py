@@ -55,7 +55,7 @@ class KnownApplicantDetails(BaseModel):
     received_at: AwareDatetime
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
     name: str
-    phone: str
+    phone: str = Field(description="Empty if the person has no telephone")
     email: str | None
     language: str
     unit: str | None = Field(description="The code of the settlement")

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from services.intake.cases.takeover.table import refusals
 from services.intake.cases.takeover.table.vocabulary import load_vocabulary
+from shared.identity.contact import find_first_phone
 from shared.tables import people
 from shared.tables.cells import CellValue, drop_zero_decimals, parse_date_text, text
 from shared.tables.placeholders import is_placeholder_for_no_value
@@ -133,6 +134,11 @@ def resolve_month(found: Month, decided_on: date, today: date) -> date:
 def destination(cell: CellValue) -> str:
     """Read an IBAN, or a word for cash."""
     return CASH if _CASH_PATTERN.fullmatch(text(cell)) else people.account(cell)
+
+
+def phone(cell: CellValue) -> str:
+    """Read the first full number. Any other text is returned as it is, so that its row gets a warning."""
+    return find_first_phone(str(cell)) or people.words(cell)
 
 
 def household(cell: CellValue) -> list[dict[str, str]]:

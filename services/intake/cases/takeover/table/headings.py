@@ -42,7 +42,7 @@ def load_table_definition() -> TableDefinition:
     for column in (column for column in table.columns if column.code in own.people):
         changed = ColumnDefinition.model_validate(dict(column) | own.people[column.code] | {"required": False})
         borrowed.append(changed.model_copy(update={"also": (*column.accepted_headings, *changed.also)}))
-    parsers = (cells.day, cells.month, cells.period, cells.destination, cells.household, cells.language)
+    parsers = (cells.day, cells.month, cells.period, cells.destination, cells.phone, cells.household, cells.language)
     readers = {**table.readers, **{parser.__name__: parser for parser in parsers}, "cell": lambda cell: cell}
     return TableDefinition((*borrowed, *own.columns), readers, refusals.SheetHasNoHeadings, refusals.TableHasNoRecords)
 
