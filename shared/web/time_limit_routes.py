@@ -18,10 +18,10 @@ from shared.contracts.common import CaseFact
 from shared.contracts.schema_names import published_as
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.case_version import require_expected_case_version
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import CommandRequest, command_request_for_roles
 from shared.web.commands import ActorContext, BackdatableCommand, NonEmptyInputText, PlausibleDatetime
-from shared.web.etag import require_expected_version
 
 ROLES_THAT_MAY_CHANGE_TIME_LIMITS = (Role.HEAD, Role.EXECUTOR, Role.CHANCELLERY, Role.SECRETARY, Role.INSTITUTE_HEAD)
 """All roles that can be permitted to change a case's time limits. Each procedure permits some of them."""
@@ -92,7 +92,7 @@ async def _apply_time_limit_change(
     *arguments: object,
 ) -> str:
     case = await load_case(work, application)
-    require_expected_version(acting.expected_versions, len(case.events))
+    await require_expected_case_version(work, case, acting.expected_versions)
     at = command.resolve_action_time(work)
     acting.set_actor_role(work, *ROLES_THAT_MAY_CHANGE_TIME_LIMITS, provider=case.registered.provider)
     work.record_integration_event(case.subject, build_event(case, acting.caller, *arguments, command.reason, at))

@@ -16,9 +16,9 @@ from shared.contracts.personal import Personal
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
+from shared.web.case_version import require_expected_case_version
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
-from shared.web.etag import require_expected_version
 from shared.web.hearing_routes import authorize_record_of_delivery
 
 IS_BEFORE_TRACKING_SQL = "select $1 <= since from delivery_tracking"
@@ -32,7 +32,7 @@ async def record_hand_over(
 ) -> str:
     case = await load_case(work, application)
     authorize_record_of_delivery(work, acting.caller, case)
-    require_expected_version(acting.expected_versions, len(case.events))
+    await require_expected_case_version(work, case, acting.expected_versions)
     case.require_not_erased()
     if (found := find_notice(case, notice)) is None:
         raise NotFound
@@ -71,7 +71,7 @@ async def keep_early_decision(
     case = await load_case(work, application)
     acting.caller.require_service_provider_role(Role.HEAD, provider=case.registered.provider)
     acting.set_actor_role(work, Role.HEAD, provider=case.registered.provider)
-    require_expected_version(acting.expected_versions, len(case.events))
+    await require_expected_case_version(work, case, acting.expected_versions)
     if (early := find_early_decisions(case).get(notice)) is None:
         raise NotFound
     if early.kept is None:

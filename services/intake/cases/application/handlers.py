@@ -29,7 +29,6 @@ from services.intake.cases.application.scan_files import (
     list_scan_digests_of_all_documents,
     wrap_single_digests_in_tuples,
 )
-from services.intake.cases.application.schemas import get_case_version
 from services.intake.cases.application.sum_ceiling import require_requested_sum_within_ceiling
 from services.intake.cases.recipient_list.handlers import count_remaining_recipients
 from services.intake.identity.account.accounts import find_account_holder_name, load_account_by_id
@@ -65,10 +64,10 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
 from shared.refusal import raise_combined_request_errors
+from shared.web.case_version import require_expected_case_version
 from shared.web.command_execution import build_event_actor
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
-from shared.web.etag import require_expected_version
 
 APPLICANT_NAME_FIELD = "applicant.name"
 
@@ -278,7 +277,7 @@ async def load_current_case(work: UnitOfWork, acting: ActorContext, application:
     """Load the case and check that it is at the version the caller expects. Raise UnknownApplication or Stale."""
     await work.prefetch_events([str(application)], [Application.create_id(application)])
     case = await load_case(work, application)
-    require_expected_version(acting.expected_versions, get_case_version(case))
+    await require_expected_case_version(work, case, acting.expected_versions)
     return case
 
 

@@ -147,11 +147,6 @@ class ApplicationResponse(BaseModel):
     version: int
 
 
-def get_case_version(case: Case) -> int:
-    """Return the case's version: the number of events that intake has about the application."""
-    return len(case.events)
-
-
 def list_registration_corrections(case: Case) -> list[RegistrationCorrected]:
     """Return all corrections of the registration, oldest first."""
     events = sorted(case.events.values(), key=lambda f: f.version)
@@ -212,7 +207,7 @@ def build_application_response(
         complaints=complaints,
         fee=build_fee_response(case),
         questions=describe_questions_asked_of_agencies(case, language),
-        version=get_case_version(case),
+        version=len(case.events),
     )
 
 

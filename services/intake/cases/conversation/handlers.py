@@ -7,7 +7,6 @@ from services.intake.cases.application import submission
 from services.intake.cases.application.correction_requests import validate_submitted_documents
 from services.intake.cases.application.refusals import DocumentsNotUploaded, UnknownDocuments
 from services.intake.cases.application.registration import APPLICATION_FORM_DOCUMENT_CODE
-from services.intake.cases.application.schemas import get_case_version
 from services.intake.cases.conversation.access import (
     authorize_involved_official,
     authorize_message_sender,
@@ -24,9 +23,9 @@ from shared.contracts.personal import Personal
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.documents import require_stored_documents
+from shared.web.case_version import require_expected_case_version
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
-from shared.web.etag import require_expected_version
 
 router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["conversation"])
 
@@ -103,5 +102,5 @@ async def _load_case_and_conversation(
     stream = Conversation.create_id(application)
     await work.prefetch_events([str(application)], [stream])
     case = await load_case(work, application)
-    require_expected_version(acting.expected_versions, get_case_version(case))
+    await require_expected_case_version(work, case, acting.expected_versions)
     return case, await work.find_aggregate(Conversation, stream) or Conversation(application)

@@ -6,7 +6,7 @@ from uuid import UUID, uuid5
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.handlers import authorize_applicant_request
-from services.intake.cases.application.schemas import get_case_version, get_corrected_registration_fields
+from services.intake.cases.application.schemas import get_corrected_registration_fields
 from services.intake.disputes.complaint import commands, documents, refusals
 from services.intake.disputes.complaint.domain import (
     Complaint,
@@ -30,10 +30,10 @@ from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.documents import find_document_metadata_by_digest
 from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
+from shared.web.case_version import require_expected_case_version
 from shared.web.command_execution import build_event_actor
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
-from shared.web.etag import require_expected_version
 
 router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications/{{application}}/complaints", tags=["complaints"])
 
@@ -237,7 +237,7 @@ async def _record_decision_and_store_notice(
 
 async def _load_case_at_expected_version(work: UnitOfWork, acting: ActorContext, application: UUID) -> Case:
     case = await load_case(work, application)
-    require_expected_version(acting.expected_versions, get_case_version(case))
+    await require_expected_case_version(work, case, acting.expected_versions)
     return case
 
 
