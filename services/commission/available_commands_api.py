@@ -8,6 +8,7 @@ from fastapi import APIRouter, Depends, Query, Request
 
 from services.commission.access import COMMISSION_API_PREFIX, OperatorOrAuditorCaller
 from services.commission.available_commands import offer_application_commands, offer_sitting_commands
+from services.commission.benefits.entitlement.household_record import load_household_record
 from services.commission.benefits.stop.other_names import build_iin_name_mismatch_warnings
 from services.commission.body.access import get_local_date_of_body, load_all_deciding_bodies, load_deciding_body
 from services.commission.body.titles import collect_required_deciding_bodies
@@ -16,12 +17,17 @@ from services.commission.decisions.determination.available_commands import (
     build_announce_refusal_commands,
 )
 from services.commission.decisions.determination.outdated_reports import warn_of_outdated_reports
+from services.commission.decisions.review.available_commands import GRANTING_COMMANDS
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.agenda_available_commands import list_applications_in_agenda_form_choices
 from services.commission.sitting.model.domain import Sitting
+from shared.case.case import Case
 from shared.case.loading import load_case, load_regulation_edition_contents
+from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.identity.roles import ACCOUNT_ROLES
 from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
 from shared.web.access import allow_roles
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.hearing import adapt_commands_to_hearing, has_prefilled_refusal_reasons
@@ -35,6 +41,7 @@ from shared.web.read_your_writes import ReadYourWrites
 AnyCaller = Annotated[Caller, Depends(allow_roles(*ACCOUNT_ROLES))]
 
 COMMANDS_THAT_WARN_OF_IIN_REPORTED_UNDER_OTHER_NAME = ("grant-service", "grant-instead", "refuse-service", "pay-list")
+COMMANDS_THAT_SHOW_HOUSEHOLD_RECORD = GRANTING_COMMANDS | {"refuse-service"}
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
 
@@ -58,6 +65,7 @@ async def list_application_commands(
     if has_prefilled_refusal_reasons(commands) or any(map(_shows_household, commands)):
         await log_data_access(request, caller, [application])
     await _log_access_to_personal_data_in_forms(request, caller, commands)
+    await _show_household_record(request, work, caller, case, commands, language)
     warned = [
         command
         for command in commands
@@ -70,6 +78,25 @@ async def list_application_commands(
         for command in warned:
             command.says.extend(format_confirmation_values(command.name, {"other_name": people}, language))
     return commands
+
+
+async def _show_household_record(
+    request: Request,
+    work: UnitOfWork,
+    caller: Caller,
+    case: Case,
+    commands: list[AvailableCommandResponse],
+    language: Language,
+) -> None:
+    """Add the household's stops and debts to the decision forms, if the caller may read the provider's other cases."""
+    forms = [command for command in commands if command.name in COMMANDS_THAT_SHOW_HOUSEHOLD_RECORD]
+    if not (forms and can_read_case_part(caller, CasePart.EARLIER_HELP, CaseAccessScope(case.registered.provider))):
+        return
+    record = await load_household_record(work, case, language)
+    if record.applications:
+        await log_data_access(request, caller, record.applications)
+    for command in forms:
+        command.says.extend(format_confirmation_values(command.name, record.lines, language))
 
 
 @router.get(

@@ -133,6 +133,8 @@ earlier-none: {kk: "Жүйеде бұл мекемеге басқа жүгіну
 earlier-helped-this-year: {kk: "Биыл көмек тағайындалған", ru: "В этом году помощь уже назначали", en: "Already helped this year"}
 earlier-sum-this-year: {kk: "Биыл {0} тағайындалған", ru: "В этом году уже назначено {0}", en: "{0} already granted this year"}
 earlier-granted-sum: {kk: "{0} тағайындалды", ru: "назначено {0}", en: "{0} granted"}
+earlier-stopped: {kk: "Тоқтатылған: {0}", ru: "Прекращено: {0}", en: "Stopped: {0}"}
+earlier-owed: {kk: "Берешек: {0}", ru: "Долг: {0}", en: "Owed: {0}"}
 earlier-granted: {kk: "қанағаттандырылды", ru: "решено положительно", en: "granted"}
 earlier-refused: {kk: "бас тартылды", ru: "отказано", en: "refused"}
 earlier-withdrawn: {kk: "кері қайтарылды", ru: "отозвано", en: "withdrawn"}

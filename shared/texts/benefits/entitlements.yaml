@@ -142,6 +142,8 @@ fields:
   for_months: {title: {kk: "Қай айлар үшін", ru: "За какие месяцы", en: "For the months"}}
   for_day: {title: {kk: "Қай күнге", ru: "К какому дню", en: "For the day"}}
   recorded: {title: {kk: "Өтініш беруші туралы тоқтату негізі жазылған", ru: "О заявителе записано основание прекращения", en: "A ground for stopping payments is recorded for the applicant"}}
+  household_stops: {title: {kk: "Соңғы алты айда осы отбасындағы адамдарға көмек тоқтатылған", ru: "За последние шесть месяцев людям из этой семьи прекращали помощь", en: "Help for people of this household was stopped in the last six months"}}
+  household_debts: {title: {kk: "Осы отбасындағы адамдарға берілген көмек бойынша берешек, теңге", ru: "Долг по помощи людям из этой семьи, тенге", en: "Owed for help to people of this household, in tenge"}}
   corrected_later: {title: {kk: "Комиссия талқылағаннан кейін түзетілген", ru: "Исправлено после обсуждения в комиссии", en: "Corrected after the commission's discussion"}}
   other_family: {title: {kk: "Табыс есептелгеннен кейін отбасы құрамы өзгерді", ru: "Состав семьи изменился после расчёта дохода", en: "The family changed after the income was calculated"}}
   unfavourable: {title: {kk: "Қорытындысы теріс", ru: "Заключение отрицательное", en: "Unfavourable report"}}

@@ -1,6 +1,6 @@
 """A grant holds a person's period while money for it is due or kept. Each person gets 100 tenge."""
 
-from datetime import date
+from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
@@ -178,6 +178,28 @@ class TestRepaidMonth:
         assert await list_causes(district, widow) == ["month-freed"]
         assert await move(district, widow, 4) is None
         assert await get_sums(district, widow) == {4: 100, 5: 100, 6: 100}
+
+
+async def test_decision_form_shows_the_households_recent_stops_and_open_debts(district: District) -> None:
+    """The stop is entered on 5 May, and April's and May's 200 tenge were sent."""
+
+    async def read_lines(*people: int, on: str = "2016-05-05") -> dict[str, str]:
+        district.office.clock.at = received_at = datetime.fromisoformat(f"{on}T05:00Z")
+        answers = build_answers(len(people))
+        application = await district.create_application(*people, answers=answers, received_at=received_at)
+        [offer] = await list_offers(district, application, "grant-service")
+        return {line["name"]: line["value"] for line in offer["says"] if line["name"].startswith("household_")}
+
+    husband = await grant_family(district, 0, CHILD, what="quarter")
+    district.set_date(5, 5)
+    await district.issue_pay_list()
+    await district.record_circumstance(0, "2016-04-19")
+    lines = await read_lines(WIDOW, CHILD)
+    assert (lines["household_stops"][-13:], lines["household_debts"][-6:]) == (", 19.04.2016)", ": 400)")
+    assert await read_lines(WIDOW) == {}
+    assert await send(district, husband, "returns", sum="400") is None
+    assert list(await read_lines(WIDOW, CHILD, on="2016-11-05")) == ["household_stops"]
+    assert await read_lines(WIDOW, CHILD, on="2016-11-06") == {}
 
 
 async def test_shared_child_is_left_out_of_one_month(district: District) -> None:

@@ -5,8 +5,9 @@ from uuid import uuid4
 
 import pytest
 
-from shared.contracts.commission import Giving
+from shared.contracts.commission import Giving, GrantStopped
 from shared.contracts.delivery import NoticeShown
+from shared.contracts.money import Standing
 from shared.identity.roles import Role
 from tests.intake.running_case import CITIZENS_PACKAGE, RunningCase, send_refused
 from tests.support.law_today import build_short_hardship, local_time
@@ -48,3 +49,14 @@ async def test_shown_notice_does_not_outdate_the_version(case):
     assert [await write(version - 1), await write(version)] == [412, 200]
     await case.receive("notification", NoticeShown(happened_at=local_time("2026-03-12 10:00"), message=uuid4()))
     assert await write(version + 1) == 412
+
+
+async def test_earlier_help_shows_the_stop_and_the_debt(case):
+    ground = build_short_hardship().edition.procedure.gives.stops[-1]
+    stopped = {"ground": ground.code, "since": date(2026, 3, 1), "owed": "259500.00"}
+    stop = GrantStopped(happened_at=local_time("2026-04-06 10:00"), standing=Standing(due=(), **stopped), **stopped)
+    await case.receive("commission", stop)
+    later = await RunningCase.register(case.counter, build_short_hardship(), "2026-04-07 10:00", **CITIZENS_PACKAGE)
+    [earlier] = (await later.executor.get(f"{later.path}/history"))["items"]
+    assert earlier["stopped_because"] in ground.title.text_by_language.values()
+    assert earlier["owed"] == "259500.00"

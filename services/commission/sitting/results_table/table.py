@@ -14,6 +14,10 @@ from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.eligibility import calculate_advice, list_possible_benefits
 from services.commission.benefits.entitlement.grant_coverage import load_coverage
+from services.commission.benefits.entitlement.household_record import (
+    collect_linked_applications,
+    list_household_pseudonyms,
+)
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
@@ -89,9 +93,9 @@ async def load_table_for_entering_sitting_results(
     acts = {case.edition.act.code for case in cases if case.procedure.gives}
     index_by_act = await load_monthly_calculation_index_by_act(work, acts, day)
     recipients = await load_benefit_recipients(
-        work, body.provider, [mark for case in cases for mark in _list_household_pseudonyms(case)]
+        work, body.provider, [mark for case in cases for mark in list_household_pseudonyms(case)]
     )
-    earlier = {key for recipient in recipients.values() for key in recipient.applications | recipient.households}
+    earlier = collect_linked_applications(recipients.values())
     await work.prefetch_events(map(str, earlier), map(Entitlement.create_id, earlier))
     one_case_by_edition = {case.digest: case for case in cases}
     options = {
@@ -117,12 +121,6 @@ async def load_table_for_entering_sitting_results(
         total=f"{sum(totals.values()):.2f}",
         budget_left=f"{budget.available_amount - unreserved:.2f}" if budget else None,
     )
-
-
-def _list_household_pseudonyms(case: Case) -> list[str]:
-    """Return the pseudonymous ids of the applicant and the household, if the procedure grants benefits."""
-    marks = (case.registered.applicant.mark, *(relative.mark for relative in case.household))
-    return list(filter(None, marks)) if case.procedure.gives else []
 
 
 def _is_budget_reservation_still_pending(case: Case) -> bool:
@@ -175,8 +173,8 @@ async def _list_benefits_granted_in_year(
 ) -> list[HelpGivenThisYear]:
     """Return the benefits already granted in this year to the applicant, or to their family as a whole."""
     applicant = recipients.get(case.registered.applicant.mark or "")
-    marks = set(_list_household_pseudonyms(case))
-    keys = {key for mark in marks for key in recipients[mark].applications | recipients[mark].households}
+    marks = set(list_household_pseudonyms(case))
+    keys = collect_linked_applications(recipients[mark] for mark in marks)
     found = []
     for key in keys - get_ids_of_case_and_predecessors(case):
         earlier, entitlement = await load_entitlement_with_case(work, key)

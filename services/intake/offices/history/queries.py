@@ -16,7 +16,12 @@ from shared.case.loading import load_case
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.granted_sum import get_granted_sum
 from shared.case.money.list_benefits import get_benefit_of_listed_person
-from shared.case.money.payment_status import get_latest_payment_change_per_recipient
+from shared.case.money.payment_status import (
+    calculate_payment_status,
+    get_granted_benefit,
+    get_latest_payment_change_per_recipient,
+    get_titles_of_reasons_to_stop_benefit,
+)
 from shared.case.successors import (
     calculate_increase_over_earlier_grants,
     find_decision_cancelled_event,
@@ -99,6 +104,8 @@ def _build_history_entry_for_application(case: Case, year: int, language: Langua
     determination = case.get_latest_event(ApplicationDetermined) if is_granted else None
     decided_at = determination.happened_at if determination else ended.at if ended and is_granted else None
     is_revoked = is_grant_revoked(case)
+    gives = get_granted_benefit(case)
+    standing = calculate_payment_status(case, gives) if gives else None
     return EarlierCaseResponse(
         **_build_common_earlier_case_fields(case, language),
         about=case.corrected_fields.get("project.title") or case.registered.project.title,
@@ -109,6 +116,10 @@ def _build_history_entry_for_application(case: Case, year: int, language: Langua
         if is_granted and (granted := get_granted_sum(case))
         else None,
         is_revoked=is_revoked,
+        stopped_because=get_titles_of_reasons_to_stop_benefit(case, language).get(standing.ground or "")
+        if standing
+        else None,
+        owed=standing.owed if standing and Decimal(standing.owed) else None,
         this_year=decided_at is not None
         and not is_revoked
         and get_year_that_grant_counts_for(case, decided_at) == year,

@@ -26,6 +26,8 @@ class EarlierCaseResponse(BaseModel):
     )
     this_year: bool = Field(description="Whether it was granted in the current year, and is not revoked")
     is_revoked: bool = Field(False, description="Whether the grant is cancelled for false documents")
+    stopped_because: str | None = Field(None, description="The title of the ground, if an own benefit is stopped")
+    owed: str | None = Field(None, description="Tenge that is still owed for an own benefit, if any")
     anew_of: str | None = Field(
         None, description="The number of the case whose cancelled decision this one makes again"
     )
