@@ -136,11 +136,26 @@ def test_e_mail_does_not_deliver_a_question_but_the_letter_prints_it():
     [notice] = list_undelivered_notices(story.case)
     letter = build_letter(story.case, notice, specimen=False).values["text"]["ru"]
     assert all(part in letter for part in ("Скан {оқылмайды}", "Документ: ", "пришлите документ ещё раз"))
+    assert "файлы" not in letter
     story.bring_to_decision().grant()
     assert (list_undelivered_notices(story.case), build_application_state(story.case)["next_step"]["action"]) == (
         [],
         "pay",
     )
+
+
+@pytest.mark.parametrize("text", ["Үлгісі тіркелді", ""])
+def test_letter_says_that_files_belong_to_the_message(text):
+    story = CaseOfToday()
+    content = {
+        "text": personal(text),
+        "document": story.case.procedure.documents[0].code,
+        "scans": ("a" * 64, "b" * 64),
+    }
+    story.add(MessagePosted(happened_at=march("05 10:00"), sender="office", **content), "intake")
+    [notice] = list_undelivered_notices(story.case)
+    letter = build_letter(story.case, notice, specimen=False).values["text"]["ru"]
+    assert ("приложены файлы (всего: 2)" in letter, "Текст сообщения" in letter) == (True, bool(text))
 
 
 def stop(story, is_death):

@@ -9,6 +9,7 @@ from services.notification.cabinet.titles import join_document_titles
 from services.notification.cabinet.turns import find_turn_of_notice
 from services.notification.tracking.notices import Notice
 from shared.case.case import Case
+from shared.case.corrections import list_digests_of_removed_files
 from shared.case.disputes.complaint_period import find_decision_event
 from shared.case.disputes.complaints import list_complaints
 from shared.case.money.demands import build_demand_paper_path
@@ -88,6 +89,11 @@ def _spell_out_question(case: Case, notice: Notice) -> dict[str, Any]:
     posted, texts = notice.trigger.body, load_display_names("notices")
     if not isinstance(posted, MessagePosted):
         return notice.message
-    document = {"document": join_document_titles(case.procedure, [posted.document])} if posted.document else {}
+    files = set(posted.scans) - list_digests_of_removed_files(case)
+    params = {
+        "document": posted.document and join_document_titles(case.procedure, [posted.document]),
+        "text": posted.text.text,
+        "files": files and str(len(files)),
+    }
     says = {"title": texts[notice.kind].model_dump(), "text": texts["question"].model_dump()}
-    return {**notice.message, "says": says, "params": {**document, "text": posted.text.text}}
+    return {**notice.message, "says": says, "params": {name: value for name, value in params.items() if value}}

@@ -95,6 +95,9 @@ problems:
       kk: "Қай құжат туралы екенін хабарламаның мәтінінде жазыңыз."
       ru: "Напишите в тексте сообщения, о каком документе идёт речь."
       en: "Say in the text of your message which document you mean."
+  message-is-empty:
+    title: {kk: "Хабарлама бос", ru: "Сообщение пустое", en: "The message is empty"}
+    fix: {kk: "Мәтін жазыңыз немесе файл тіркеңіз.", ru: "Напишите текст или приложите файл.", en: "Write a text or attach a file."}
   document-not-requested:
     title: {kk: "Бұл құжат қайта сұралған жоқ", ru: "Этот документ заново не запрашивали", en: "The office has not asked for this document again"}
     fix:

@@ -17,7 +17,10 @@ expert-question: {kk: Сарапшының сұрағы, ru: Вопрос экс
 invitation-to-sign: {kk: Шартқа қол қоюға шақыру, ru: Приглашение подписать договор, en: Invitation to sign the contract}
 account: {kk: Шотты сұрату, ru: Запрос счёта, en: Request for an account}
 benefit-end: {kk: Көмектің аяқталуы туралы ескерту, ru: Напоминание об окончании помощи, en: Reminder that the benefit ends}
-question: {kk: "Құжат: {document}. Хабар мәтіні: «{text}»", ru: "Документ: {document}. Текст сообщения: «{text}»", en: "Document: {document}. The message reads: “{text}”"}
+question:
+  kk: "Құжат: {document}. Хабарға файл тіркелген (саны: {files}), осы хатқа қоса берілмесе, оны мекемеден алыңыз. Хабар мәтіні: «{text}»"
+  ru: "Документ: {document}. К сообщению приложены файлы (всего: {files}); если их нет при этом письме, получите их в учреждении. Текст сообщения: «{text}»"
+  en: "Document: {document}. Files belong to the message ({files} in all); if they are not enclosed, get them at the office. The message reads: “{text}”"
 review-early-decision: {kk: Мерзімінен бұрын қабылданған шешімді қайта қарау, ru: Пересмотр преждевременного решения, en: Review of an early decision}
 decided-early:
   kk: Тапсыру туралы жазба бойынша өтініш берушінің мерзімі өтті деп есептелген кезде ол әлі өтпеген.

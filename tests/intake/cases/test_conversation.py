@@ -194,3 +194,12 @@ async def test_file_of_a_message_is_verified_until_it_is_removed(counter: Intake
     assert await verify() == []
     [message] = (await case.get("/messages")).json()["items"]
     assert (message["scans"], message["removed_scans"]) == ([], 1)
+
+
+async def test_message_needs_a_text_or_a_file(counter: IntakeClient) -> None:
+    case = await CaseWithScan.register(counter)
+    refused = await case.post("/messages", {"text": " "})
+    assert (refused.status_code, refused.json()["code"]) == (422, "message-is-empty")
+    assert (await case.post("/messages", {"scans": [case.digest]})).is_success
+    [message] = (await case.get("/messages")).json()["items"]
+    assert (message["text"], message["scans"]) == ("", [case.digest])

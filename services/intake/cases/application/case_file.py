@@ -94,7 +94,7 @@ def _describe_correspondence_entry(body: MessagePosted | ApplicantObjected | Hea
     match body:
         case MessagePosted():
             kind = "expert" if body.with_expert and body.sender == "office" else body.sender
-            return {"kind": kind, "text": body.text.text, "files": len(body.scans)}
+            return {"kind": kind, "text": body.text.text or None, "files": len(body.scans)}
         case ApplicantObjected():
             return {"kind": "objection", "text": body.text and body.text.text, "files": len(body.scans)}
         case HearingWaived():

@@ -18,6 +18,8 @@ from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.fields import build_upload_url, documents_field, text_field, upload_field
 from shared.web.available_commands.offer import CandidateCommand
 
+EXAMPLE_TEXT: dict[str, object] = {"text": "–"}
+
 
 def list_conversation_commands(
     case: Case, caller: Caller, now: datetime, language: Language
@@ -40,14 +42,14 @@ def list_conversation_commands(
         message = CandidateCommand("write-to-applicant", handlers.post_message, path_params, schema=files)
         yield _address(message, with_expert=False)
         if titles:
-            to_office = {"with_expert": False}
+            to_office: dict[str, object] = {"with_expert": False}
             yield CandidateCommand(
                 "request-document",
                 handlers.post_message,
                 path_params,
                 to_office,
                 {"document": titles},
-                example=to_office,
+                example=to_office | EXAMPLE_TEXT,
                 schema={"document": text_field(), **files},
             )
         yield CandidateCommand("add-note", handlers.add_note, path_params)
@@ -66,5 +68,5 @@ def list_conversation_commands(
 
 def _address(message: CandidateCommand, *, with_expert: bool) -> CandidateCommand:
     """`example` repeats the preset, because a dry run sends only the required fields."""
-    addressee = {"with_expert": with_expert}
-    return replace(message, preset_fields={"document": None, **addressee}, example=addressee)
+    addressee: dict[str, object] = {"with_expert": with_expert}
+    return replace(message, preset_fields={"document": None, **addressee}, example=addressee | EXAMPLE_TEXT)

@@ -1,10 +1,11 @@
 """Request bodies of the commands in a case's conversation."""
 
-from typing import Annotated
+from typing import Annotated, Self
 
-from pydantic import BeforeValidator, Field
+from pydantic import BeforeValidator, Field, model_validator
 
 from services.intake.cases.application.commands import ProcedureDefinedCode, ScanDigest, SubmittedDocumentInput
+from services.intake.cases.conversation.refusals import MessageIsEmpty
 from shared.identity.contact import trim_invisible_characters_at_ends
 from shared.kernel.store.documents import MAX_FILES_PER_DOCUMENT
 from shared.web.commands import STORABLE_TEXT_PATTERN, Command
@@ -13,9 +14,7 @@ MAX_MESSAGE_CHARACTERS = 4000
 
 MessageInputText = Annotated[
     str,
-    Field(
-        min_length=1, max_length=MAX_MESSAGE_CHARACTERS, pattern=STORABLE_TEXT_PATTERN, examples=["Шешім қашан болады?"]
-    ),
+    Field(max_length=MAX_MESSAGE_CHARACTERS, pattern=STORABLE_TEXT_PATTERN, examples=["Шешім қашан болады?"]),
     BeforeValidator(trim_invisible_characters_at_ends),
     # A browser counts a line break as one character, and sends it as two.
     BeforeValidator(lambda text: text.replace("\r\n", "\n") if isinstance(text, str) else text),
@@ -25,7 +24,7 @@ MessageInputText = Annotated[
 class PostMessage(Command):
     """Send a message in a case, from the applicant to the office or from the office to the applicant."""
 
-    text: MessageInputText
+    text: MessageInputText = Field("", description="It may be empty if there are `scans`")
     scans: tuple[ScanDigest, ...] = Field(
         (),
         max_length=MAX_FILES_PER_DOCUMENT,
@@ -40,6 +39,12 @@ class PostMessage(Command):
         "message that directly follows such a question is its answer",
     )
 
+    @model_validator(mode="after")
+    def require_text_or_file(self) -> Self:
+        if not (self.text or self.scans):
+            raise MessageIsEmpty
+        return self
+
 
 class ReplaceDocuments(Command):
     """Request to resubmit some or all of the documents that the office asked the applicant to send again."""
@@ -50,4 +55,4 @@ class ReplaceDocuments(Command):
 class AddNote(Command):
     """Leave a note for colleagues. The applicant never sees it."""
 
-    text: MessageInputText
+    text: MessageInputText = Field(min_length=1)

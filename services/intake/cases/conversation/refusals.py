@@ -9,6 +9,13 @@ class OnlyOfficeRequestsDocuments(Forbidden):
     field = "/document"
 
 
+class MessageIsEmpty(Refused):
+    """A message has neither a text nor a file."""
+
+    status = 422
+    field = "/text"
+
+
 class DocumentNotRequested(Refused):
     """A document can be replaced only after the office has asked for it."""
 

@@ -38,7 +38,7 @@ class ConversationEntry(BaseModel):
 
 
 class CaseMessageResponse(ConversationEntry):
-    text: PersonalText
+    text: PersonalText = Field(description="Empty if only files were sent; null after an erasure")
     document: str | None = Field(description="The code of a document that the office asks for")
     document_title: str | None
     scans: list[str] = Field(description="The digests of the attached files that can still be downloaded")
