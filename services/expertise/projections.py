@@ -19,9 +19,9 @@ from pydantic import AwareDatetime
 from services.expertise.schemas import ExpertExaminationListItem
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.examination import EXAMINATION_STEP_KIND, summarize_examination
-from shared.case.loading import build_case, may_have_step_of_kind
+from shared.case.loading import may_have_step_of_kind
 from shared.case.people.parties import get_applicant_and_representative_accounts
-from shared.case.projections import is_case_event, load_regulation_editions_for_projection
+from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.case.routine_events import is_routine_event
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
 from shared.contracts.intake import AnyRegistered
@@ -29,7 +29,6 @@ from shared.kernel.postgres.pool import DbPool
 from shared.kernel.projections.projection import Projection, ReadModelRows, load_empty_projection_context
 from shared.kernel.store.event_store import EventRow
 from shared.pagination import Page, decode_cursor, encode_cursor
-from shared.procedure.editions import PublishedEdition
 
 CREATE_EXAMINATIONS_TABLE_SQL = """create table {table}(
   subject text primary key, provider text not null, number text not null, procedure text not null,
@@ -81,12 +80,10 @@ async def query_expert_examinations(
     return Page(items=items, next=encode_cursor(last.since, str(last.id)) if last else None)
 
 
-def build_examination_read_model_row(
-    subject: str, rows: list[EventRow], editions: dict[str, PublishedEdition]
-) -> ReadModelRows:
-    if not may_have_step_of_kind(EXAMINATION_STEP_KIND, rows, editions):
+def build_examination_read_model_row(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+    if not may_have_step_of_kind(EXAMINATION_STEP_KIND, rows, context.editions):
         return []
-    case = build_case("expertise", subject, rows, None, editions)
+    case = context.get_case("expertise", subject, rows)
     if (summary := summarize_examination(case)) is None:
         return []
     ended = case.progress.ended
@@ -159,7 +156,7 @@ EXAMINATIONS_PROJECTION = Projection(
     "expertises",
     CREATE_EXAMINATIONS_TABLE_SQL,
     is_case_event,
-    load_regulation_editions_for_projection,
+    load_projection_context,
     build_examination_read_model_row,
     fold_version=2,
     inputs_version=get_all_calendar_data_versions,

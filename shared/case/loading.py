@@ -13,6 +13,7 @@ from pydantic_core import from_json
 
 from shared.case import refusals
 from shared.case.case import Case
+from shared.case.erased_steps import infer_skipped_steps, set_skipped_steps
 from shared.case.events import CaseEvent
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import AnyRegistered, EditionPublished
@@ -43,14 +44,14 @@ def parse_case_event(row: EventRow, keys: KeyRing | None) -> CaseEvent | None:
 
 
 def build_case(
-    service: str, subject: str, rows: Iterable[EventRow], keys: KeyRing | None, editions: Mapping[str, PublishedEdition]
+    service: str, subject: str, rows: Iterable[EventRow], keys: KeyRing, editions: Mapping[str, PublishedEdition]
 ) -> Case:
     """Build a case from stored event rows.
 
     Raises EventDependencyMissing if its registration event or its edition of the regulation has not arrived yet.
     """
     case = _build_case_from_events(service, subject, _parse_case_events(rows, keys), editions)
-    return case if keys is None else blank_sensitive_fields_if_erased(case)
+    return blank_sensitive_fields_if_erased(case)
 
 
 def _parse_case_events(rows: Iterable[EventRow], keys: KeyRing | None) -> list[CaseEvent]:
@@ -84,6 +85,9 @@ def blank_sensitive_fields_if_erased(case: Case) -> Case:
         for e in case.events.values()
     ]
     registered = case.registered.copy_with_blanks(owner)
+    if registered.get_data_owner().is_private and (skipped := infer_skipped_steps(case.procedure, events)):
+        events = set_skipped_steps(events, skipped)
+        registered = registered.model_copy(update={"skipped_steps": skipped})
     return Case(case.service, case.subject, events, registered, case.published)
 
 

@@ -69,10 +69,3 @@ async def _load_events_of_replaced_cases(store: EventStore, rows: Sequence[Event
     for row in sorted((*given, *loaded), key=lambda row: (row.stream, row.version)):
         events[row.subject or ""].append(row)
     return events
-
-
-async def load_regulation_editions_for_projection(
-    store: EventStore, _: KeyVault, rows: Sequence[EventRow]
-) -> Mapping[str, PublishedEdition]:
-    """Load the editions of regulations but no decryption keys, for a projection whose rows hold no personal data."""
-    return await load_regulation_editions_for_events(store, rows)

@@ -260,7 +260,7 @@ class AnyRegistered(CaseFact, SensitiveModel):
     total_due: Instant | None = None
     total_because: tuple[Because, ...] = ()
     periods_from_real_day: bool = False
-    skipped_steps: tuple[str, ...] = ()
+    skipped_steps: Annotated[tuple[str, ...], Sensitive(())] = ()
     anew_of: UUID | None = None
     predecessors: tuple[Predecessor, ...] = ()
     after_complaint: bool = False

@@ -6,9 +6,6 @@ Written only by earlier releases: >
   YearlyBenefitClaim.BenefitClaimed.number YearlyBenefitClaim.BenefitClaimed.procedure
   YearlyBenefitClaim.BenefitClaimed.what YearlyBenefitClaim.BenefitClaimedAgain.number
 
-The steps that a case skips, which its other events show anyway, and which must outlive an erasure: >
-  AnyRegistered.skipped_steps StoredApplicationRegistration.skipped_steps
-
 The benefit of a list of recipients, which belongs to many people: >
   AnyRegistered.what GrantedRecipientBatch.RecipientBatchGranted.gives ListPaid.sum PeopleGranted.gives
   ListRecalculated.gives RecipientListPayment.RecipientListRecalculated.gives

@@ -136,7 +136,7 @@ class StoredApplicationRegistration(CorrectableRegistrationFields, SensitiveMode
     household: Annotated[tuple[StoredHouseholdMember, ...], Sensitive(())] = ()
     total_due: None = None
     total_because: tuple[()] = ()
-    skipped_steps: tuple[str, ...] = ()
+    skipped_steps: Annotated[tuple[str, ...], Sensitive(())] = ()
     anew_of: UUID | None = None
     predecessors: tuple[Predecessor, ...] = ()
     after_complaint: bool = False
