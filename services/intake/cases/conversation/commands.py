@@ -1,11 +1,10 @@
 """Request bodies of the commands in a case's conversation."""
 
-from typing import Annotated, Self
+from typing import Annotated
 
-from pydantic import BeforeValidator, Field, model_validator
+from pydantic import BeforeValidator, Field
 
 from services.intake.cases.application.commands import ProcedureDefinedCode, ScanDigest, SubmittedDocumentInput
-from services.intake.cases.conversation.refusals import MessageIsEmpty
 from shared.identity.contact import trim_invisible_characters_at_ends
 from shared.kernel.store.documents import MAX_FILES_PER_DOCUMENT
 from shared.web.commands import STORABLE_TEXT_PATTERN, Command
@@ -38,12 +37,6 @@ class PostMessage(Command):
         description="True for an expert's question and for the applicant's answer to it. If omitted, an applicant's "
         "message that directly follows such a question is its answer",
     )
-
-    @model_validator(mode="after")
-    def require_text_or_file(self) -> Self:
-        if not (self.text or self.scans):
-            raise MessageIsEmpty
-        return self
 
 
 class ReplaceDocuments(Command):

@@ -13,6 +13,7 @@ from services.intake.cases.application.domain import ApplicantRequestChannel
 from services.intake.cases.application.registration import StoredFiledDocument
 from services.intake.cases.conversation.refusals import (
     DocumentNotRequested,
+    MessageIsEmpty,
     OnlyOfficeRequestsDocuments,
     TooManyUnansweredMessages,
 )
@@ -84,7 +85,9 @@ class Conversation(Aggregate):
         with_expert: bool = False,
         scans: tuple[str, ...] = (),
     ) -> None:
-        """Add a message. Raise OnlyOfficeRequestsDocuments or TooManyUnansweredMessages."""
+        """Add a message. Raise MessageIsEmpty, OnlyOfficeRequestsDocuments or TooManyUnansweredMessages."""
+        if not (text.text or scans):
+            raise MessageIsEmpty
         if document and (sender == "applicant" or with_expert):
             raise OnlyOfficeRequestsDocuments
         if sender == "applicant" and self.unanswered_count >= MAX_UNANSWERED_MESSAGES:
