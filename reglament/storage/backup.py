@@ -61,8 +61,8 @@ async def create_backup(
     *,
     uses_day_files: bool = True,
 ) -> list[Path]:
-    """Dump the services' databases and return the dumps. A full backup includes the vault. The installation may be
-    running.
+    """Dump the services' databases, and return the dumps followed by the files of documents. A full backup includes the
+    vault. The installation may be running.
 
     `encrypt_to` holds the public keys for which every file is encrypted. An older backup is replaced only after all
     files are written. Unchanged documents are taken from it, or from the first of the `earlier` backups of a series.
@@ -93,7 +93,7 @@ async def create_backup(
                 unencrypted.unlink(missing_ok=True)
         if is_full:
             await record_backup_completed(cluster, taken_at, is_encrypted=bool(keys))
-    return [folder / file.relative_to(staging) for file in files]
+    return [*(folder / file.relative_to(staging) for file in files), *documents.list_saved_files()]
 
 
 @contextlib.contextmanager

@@ -44,7 +44,7 @@ They are not rotated; delete them when nobody needs them. The newest is {newest}
 async def create_backup_and_delete_oldest(
     home: Path, folder: Path, keep: int, encrypt_to: Sequence[str] = ()
 ) -> list[Path]:
-    """Take a full backup into a new subfolder, then delete all but the newest `keep`. Return the new dumps.
+    """Take a full backup into a new subfolder, then delete all but the newest `keep`. Return the new files.
 
     Raises BackupOrRestoreError.
     """

@@ -103,6 +103,10 @@ class DocumentBackup:
         write_backup_file(BytesIO(content.encode()), day_list, self.public_keys)
         self._file_names.add(day_list.name)
 
+    def list_saved_files(self) -> list[Path]:
+        """Return the day files and their lists, including those that an earlier backup had written."""
+        return [self.target / name for name in sorted(self._file_names)]
+
     def delete_replaced_files(self, services: Sequence[str]) -> None:
         """Delete what only the replaced backup needed, such as the days with an erased person's documents."""
         for service in services:

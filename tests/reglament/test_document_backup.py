@@ -271,6 +271,13 @@ async def test_backup_before_the_upgrade_has_the_earlier_releases_format(office:
     assert await find_intact_day_files(BackupFolder(backup), "intake") == []
 
 
+async def test_backup_names_every_file_of_documents_even_if_it_is_unchanged(office: Office) -> None:
+    await office.back_up("backup")
+    dump, *others = await create_backup(office.postgres.home, office.folder / "backup", ("intake",))
+    assert (dump.name, len(others)) == ("intake.dump", 3)  # Two days, and their list.
+    assert {dump, *others} == set(read_files(office.folder / "backup"))
+
+
 async def test_backup_of_one_service_is_the_one_printed_file(office: Office) -> None:
     result = run_reglament("backup", office.folder, "--service", "intake", REGLAMENT_HOME=office.postgres.home)
     assert len(read_files(office.folder)[Path(result.stdout.strip())]) > len(UPLOAD_TIMES) * SCAN_BYTES

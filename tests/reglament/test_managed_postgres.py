@@ -112,7 +112,8 @@ async def test_backup_and_restore_work_on_a_managed_server(
         "SECRETS": str(settings.secrets),
     }.items():
         monkeypatch.setenv(name, value)
-    assert len(await create_backup(home, tmp_path / "kept")) == len(stores.DATABASES)
+    files = await create_backup(home, tmp_path / "kept")
+    assert sum(file.suffix == ".dump" for file in files) == len(stores.DATABASES)
     with pytest.raises(BackupOrRestoreError, match="already has the database grants_reglament_commission"):
         await restore_full_backup(tmp_path / "anew", tmp_path / "kept")
     admin = await asyncpg.connect(settings.build_database_dsn("postgres"))

@@ -340,7 +340,7 @@ class TestRestoredInstallation:
 
 class TestBackupAndRestore:
     def test_backup_has_a_dump_of_each_database(self, taken: TakenBackup) -> None:
-        assert [file.name for file in taken.files] == [
+        assert [file.name for file in taken.files if file.suffix == ".dump"] == [
             "intake.dump",
             "expertise.dump",
             "commission.dump",
