@@ -36,6 +36,7 @@ async def test_only_the_phone_can_still_be_corrected(case):
     assert await send_refused(case.clerk, offer["href"], removal | {"name": "Басқа Есім"}) == (409, "case-ended")
     await case.clerk.command(offer["href"], removal)
     assert (await case.clerk.get(case.path))["applicant"]["phone"] is None
+    assert await case.clerk.get(f"{case.path}/commands?command=correct-phone")
 
 
 async def test_shown_notice_does_not_outdate_the_version(case):

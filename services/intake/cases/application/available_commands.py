@@ -169,13 +169,14 @@ def _iter_correction_password_and_representative_commands(case: Case, language: 
 
 
 def _build_phone_correction_command(case: Case) -> CandidateCommand:
+    phone = get_corrected_registration_fields(case)["applicant.phone"]
     return CandidateCommand(
         "correct-phone",
         handlers.correct_registration,
         {"application": case.application},
         omitted_fields=tuple(name for name in CorrectRegistration.model_fields if name not in ("reason", "phone")),
-        example={"phone": ""},
-        present_values={"phone": get_corrected_registration_fields(case)["applicant.phone"]},
+        example={"phone": "" if phone else "+77015550123"},
+        present_values={"phone": phone},
         is_partial=True,
     )
 

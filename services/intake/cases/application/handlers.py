@@ -42,6 +42,7 @@ from shared.case.disputes.refusal_grounds import require_applicable_refusal_grou
 from shared.case.eligibility import calculate_for_refusal, require_ground_not_excluded
 from shared.case.entered_answers import accept_answers_of_step
 from shared.case.loading import load_case
+from shared.case.money.granted_sum import has_ended_with_grant
 from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
 from shared.case.people.address import get_applicant_address
 from shared.case.people.assignees import resolve_executor_replaced_by_deputy
@@ -234,8 +235,7 @@ async def correct_registration(
 
 def keeps_contact_after_end(case: Case) -> bool:
     """Return whether the case has ended with a grant, so that the applicant may get further notices."""
-    ended = case.progress.ended
-    return ended is not None and ended.outcome == "granted" and not (case.is_erased or case.procedure.people)
+    return has_ended_with_grant(case) and not (case.is_erased or case.procedure.people)
 
 
 def _correct_address_and_payment(
