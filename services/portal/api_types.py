@@ -2712,6 +2712,8 @@ class EarlierCaseResponse(TypedDict):
     sum: str | None
     this_year: bool
     is_revoked: bool
+    stopped_because: str | None
+    owed: str | None
     anew_of: str | None
     successor: str | None
 
