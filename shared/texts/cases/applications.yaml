@@ -77,9 +77,9 @@ commands:
     routine: true
     title: {kk: "Телефонды өзгерту немесе алып тастау", ru: "Изменить или убрать телефон", en: "Change or remove the telephone"}
     effect:
-      kk: SMS жаңа нөмірге жіберіледі. Өріс бос қалса, SMS жіберілмейді.
-      ru: SMS будут приходить на новый номер. Если поле пусто, SMS не отправляются.
-      en: SMS will go to the new number. If the field is empty, none is sent.
+      kk: Хабарлар жаңа нөмірге жіберіледі. Өріс бос қалса, телефонға ештеңе жіберілмейді.
+      ru: Сообщения будут приходить на новый номер. Если поле пусто, на телефон ничего не отправляется.
+      en: Text messages will go to the new number. If the field is empty, none is sent.
     done: {kk: "Телефон туралы дерек сақталды", ru: "Сведения о телефоне сохранены", en: "The change of the telephone is saved"}
     fields:
       reason: *correction-reason
