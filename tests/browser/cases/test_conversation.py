@@ -149,3 +149,22 @@ async def test_clerk_replaces_the_scan_of_a_contract_in_force(installation: Inst
     [current], [earlier] = (page.select("#papers a", title) for title in ("Скан подписанного", "Заменённый скан"))
     files = [await page.http.get(link.get("href")) for link in (current, earlier)]
     assert [(file.status_code, file.content == right) for file in files] == [(200, True), (200, False)]
+
+
+async def test_person_without_a_telephone_is_registered_and_sent_a_file(
+    installation: Installation, visitors: Visitors
+) -> None:
+    await installation.set_clock(REGISTERED_AT)
+    page = await visitors.open_plain("clerk", f"/services/{PROCEDURE}/register", "ru")
+    person = {"applicant.number": installation.new_iin(), "applicant.phone": ""}
+    await page.submit(TYPED_AT_COUNTER | TICKED_AT_COUNTER | person | {"documents.identity.sheets": "1"})
+    case = page.response.url.path.split("/")[-2]
+    for phone, advice in (("87055550231", "по телефону"), ("", "лично или по почте")):
+        await page.goto(f"/cases/{case}/correct-registration")
+        await page.submit({"phone": phone, "reason": "Со слов заявителя"})
+        await installation.wait_until_consistent(case)
+        await page.goto(f"/cases/{case}?part=messages")
+        assert advice in page.read("[data-telephone]")
+    await page.submit({"scans.files.scan": ("sample.pdf", NEW_CARD)}, "Отправить заявителю")
+    await page.goto(f"/cases/{case}?part=messages")
+    assert (len(page.select(".thread a")), page.select(".thread .typed")) == (1, [])
