@@ -201,6 +201,13 @@ class TestFiling:
             (await visitor.get(f"/applications/{visitor.draft}/application/paper")).content
         )
 
+    @pytest.mark.typesets
+    async def test_application_can_be_filed_without_a_phone(self, visitor: OnlineApplicant) -> None:
+        await (await visitor.start_draft()).fill_draft(own={"phone": None})
+        assert (await file_and_get_application(visitor))["applicant"]["phone"] is None
+        text = extract_pdf_text((await visitor.get(f"/applications/{visitor.draft}/application/paper")).content)
+        assert ("askar@example.kz" in text, ", askar@example.kz" in text) == (True, False)
+
     async def test_filing_a_draft_that_changed_since_it_was_read_is_refused(self, visitor: OnlineApplicant) -> None:
         await (await visitor.start_draft()).fill_draft()
         response = await visitor.file_draft(digest="0" * 64)
