@@ -29,7 +29,6 @@ from services.intake.cases.application.scan_files import (
     list_scan_digests_of_all_documents,
     wrap_single_digests_in_tuples,
 )
-from services.intake.cases.application.schemas import get_case_version
 from services.intake.cases.application.sum_ceiling import require_requested_sum_within_ceiling
 from services.intake.cases.recipient_list.handlers import count_remaining_recipients
 from services.intake.identity.account.accounts import find_account_holder_name, load_account_by_id
@@ -43,6 +42,7 @@ from shared.case.disputes.refusal_grounds import require_applicable_refusal_grou
 from shared.case.eligibility import calculate_for_refusal, require_ground_not_excluded
 from shared.case.entered_answers import accept_answers_of_step
 from shared.case.loading import load_case
+from shared.case.money.granted_sum import has_ended_with_grant
 from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
 from shared.case.people.address import get_applicant_address
 from shared.case.people.assignees import resolve_executor_replaced_by_deputy
@@ -65,10 +65,10 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
 from shared.refusal import raise_combined_request_errors
+from shared.web.case_version import require_expected_case_version
 from shared.web.command_execution import build_event_actor
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
-from shared.web.etag import require_expected_version
 
 APPLICANT_NAME_FIELD = "applicant.name"
 
@@ -203,14 +203,19 @@ async def correct_registration(
 
     Names, contacts and payment details can be corrected until the case ends. The application form's answers can be
     corrected only until intake hands the case over, because other services base decisions on them. Answers to typed
-    fields and the household can be corrected until the application is decided.
+    fields and the household can be corrected until the application is decided. The telephone can be corrected later too,
+    because a benefit's notices keep going to it.
     """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     at = command.at or work.now
     work.actor = build_event_actor(caller, Role.CHANCELLERY, provider=case.registered.provider)
     fixed = select_answers_fixed_at_handover(case, command.project or {})
-    check = _require_intake_responsible_for_case if fixed else require_running_case
-    check(case, at, work.now)
+    if command.changes_only_phone and keeps_contact_after_end(case):
+        _require_time_since_receipt(case, at, work.now)
+    elif fixed:
+        _require_intake_responsible_for_case(case, at, work.now)
+    else:
+        require_running_case(case, at, work.now)
     application = await work.load_aggregate(Application, Application.create_id(case.application))
     if command.representative_name and get_representative(case) != case.registered.representative:
         raise RegistrationFieldNotFound
@@ -226,6 +231,11 @@ async def correct_registration(
     if application.fields[APPLICANT_NAME_FIELD] != old_name:
         await copy_corrected_name_to_account(work, acting, case, application.fields[APPLICANT_NAME_FIELD] or "")
     return save_application(work, application)
+
+
+def keeps_contact_after_end(case: Case) -> bool:
+    """Return whether the case has ended with a grant, so that the applicant may get further notices."""
+    return has_ended_with_grant(case) and not (case.is_erased or case.procedure.people)
 
 
 def _correct_address_and_payment(
@@ -267,7 +277,7 @@ async def load_current_case(work: UnitOfWork, acting: ActorContext, application:
     """Load the case and check that it is at the version the caller expects. Raise UnknownApplication or Stale."""
     await work.prefetch_events([str(application)], [Application.create_id(application)])
     case = await load_case(work, application)
-    require_expected_version(acting.expected_versions, get_case_version(case))
+    await require_expected_case_version(work, case, acting.expected_versions)
     return case
 
 
@@ -362,6 +372,10 @@ def _iter_changed_form_answers(
 
 def require_running_case(case: Case, at: datetime, now: datetime) -> None:
     case.require_case_not_ended()
+    _require_time_since_receipt(case, at, now)
+
+
+def _require_time_since_receipt(case: Case, at: datetime, now: datetime) -> None:
     case.require_time_not_in_future(at, now)
     receipt = case.registered.moments["receipt"]
     if at < receipt:

@@ -13,9 +13,7 @@ MAX_MESSAGE_CHARACTERS = 4000
 
 MessageInputText = Annotated[
     str,
-    Field(
-        min_length=1, max_length=MAX_MESSAGE_CHARACTERS, pattern=STORABLE_TEXT_PATTERN, examples=["Шешім қашан болады?"]
-    ),
+    Field(max_length=MAX_MESSAGE_CHARACTERS, pattern=STORABLE_TEXT_PATTERN, examples=["Шешім қашан болады?"]),
     BeforeValidator(trim_invisible_characters_at_ends),
     # A browser counts a line break as one character, and sends it as two.
     BeforeValidator(lambda text: text.replace("\r\n", "\n") if isinstance(text, str) else text),
@@ -25,7 +23,7 @@ MessageInputText = Annotated[
 class PostMessage(Command):
     """Send a message in a case, from the applicant to the office or from the office to the applicant."""
 
-    text: MessageInputText
+    text: MessageInputText = Field("", description="It may be empty if there are `scans`")
     scans: tuple[ScanDigest, ...] = Field(
         (),
         max_length=MAX_FILES_PER_DOCUMENT,
@@ -50,4 +48,4 @@ class ReplaceDocuments(Command):
 class AddNote(Command):
     """Leave a note for colleagues. The applicant never sees it."""
 
-    text: MessageInputText
+    text: MessageInputText = Field(min_length=1)
