@@ -4,9 +4,11 @@ import json
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from io import BytesIO
 from uuid import UUID
 
 import pytest
+from openpyxl import Workbook
 
 from reglament.demo.people import make_valid_iin_or_bin
 from services.commission.decisions.determination.api import refuse_application
@@ -14,7 +16,7 @@ from services.commission.decisions.determination.outdated_reports import warn_of
 from services.commission.decisions.review.proposal import propose_recalculation
 from services.commission.decisions.review.review import load_review
 from services.intake.cases.application import answer_corrections
-from services.intake.cases.takeover import domain
+from services.intake.cases.takeover import api, describing, domain
 from services.intake.cases.takeover.claims import HeldContract, find_claim
 from services.intake.cases.takeover.steps import list_reachable_steps
 from shared.case.eligibility import require_ground_not_excluded
@@ -424,6 +426,42 @@ async def test_two_waiting_imports_count_a_rows_money_once(
             await office.system.settle()
     await office.system.settle()
     assert (await read_statement(office))["sent"] == 4000
+
+
+async def test_second_official_sees_what_the_head_left_out(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Ли Ия was paid 4,000 for October, and November and December are unpaid."""
+    for module in (api, describing):
+        monkeypatch.setattr(module, "ROWS_PER_BATCH", 1)
+    await start(office, Move("policy", enter={"four-eyes": True}))
+    book = Workbook()
+    for line in (
+        "ИИН;ФИО;Вид помощи;Дата решения;Сумма;Выплачено по",
+        f"{make_valid_iin_or_bin('90010130001')};Ким Ян;taught-at-home;20.10.2026;4000;10.2026",
+        f"{make_valid_iin_or_bin('90010140002')};Ли Ия;taught-at-home;20.10.2026;4000;10.2026",
+        f"{make_valid_iin_or_bin('90010130003')};Пак Ен;уголь;20.10.2026;9000;10.2026",
+    ):
+        book.worksheets[0].append(line.split(";"))
+    book.create_sheet("Архив").append(["ИИН", "ФИО"])
+    book.save(file := BytesIO())
+    sheets = {"": {"defaults": {"service": build_edition("direct").edition.code}}, "Архив": {"skip": True}}
+    matching: Json = {"sheets": sheets, "values": {"benefit": {"уголь": "-"}}}
+
+    async def send(route: str, **data: str) -> Json:
+        upload = {"data": data | {"matching": json.dumps(matching)}, "files": {"file": ("old.xlsx", file.getvalue())}}
+        return (await office.send(office.tokens["official"], "POST", IMPORTS + route, **upload)).json()
+
+    matching["answers"] = {(await send("/tables/checks"))["rows"][1]["id"]: "leave-out"}
+    key = (await send("/tables", digest=(await send("/tables/checks"))["digest"]))["id"]
+    found = await office.find("colleague", f"{IMPORTS}/{key}")
+    left_out = found["left_out"]
+    assert (found["pages"], left_out["rows"], left_out["paid"], left_out["due"]) == (2, 2, "4000.00", "8000.00")
+    for page, texts in ((1, ("Архив", "Ли Ия")), (2, ("Пак Ен · уголь", "were not worked out"))):
+        shown = (await office.open_page("colleague", f"/imports/{PROVIDER}/{key}?page={page}")).text
+        assert all(text in shown for text in texts)
+    await office.command("colleague", f"{IMPORTS}/{key}/approval", {})
+    await office.system.settle()
+    found = await office.find("colleague", f"{IMPORTS}/{key}")
+    assert (found["left_out"], len(found["items"])) == (None, 1)
 
 
 async def test_contracts_page_offers_to_order_the_rest_and_shows_no_empty_payment(office: Office) -> None:

@@ -663,6 +663,11 @@ import-approval-how: {kk: "Басқа басшы немесе орындаушы
 import-approve: {kk: "Көшіруді растау", ru: "Подтвердить перенос", en: "Approve the import"}
 import-reject: {kk: "Қабылдамау", ru: "Отклонить", en: "Reject"}
 import-recorded: {kk: "Жазылды", ru: "Записано", en: "Recorded"}
+import-left-out: {kk: "Басшы көшірмеуді таңдағаны", ru: "Что руководитель решил не переносить", en: "What the head left out"}
+import-left-out-sheets: {kk: "Оқылмаған парақтар: {0}.", ru: "Не прочитаны листы: {0}.", en: "Sheets that were not read: {0}."}
+import-left-out-sums: {kk: "Жолдар: {0}. Сомасы анықталған жолдар бойынша төленген {1} есепке кірмейді, ал {2} төленбейді.", ru: "Строк: {0}. По строкам с известными суммами выплаченные {1} не войдут в учёт, а {2} не будут выплачены.", en: "Rows: {0}. Of those with known sums, {1} that was paid will not be counted, and {2} will not be paid."}
+import-left-out-row: {kk: "Төленгені {0}, төленбегені {1}.", ru: "Выплачено {0}, не выплачено {1}.", en: "Paid {0}, unpaid {1}."}
+import-left-out-unknown: {kk: "Бұл жолдың сомалары анықталмады.", ru: "Суммы этой строки не определены.", en: "This row's sums were not worked out."}
 import-row-imported: {kk: "Көшірілді", ru: "Перенесена", en: "Imported"}
 import-row-reversed: {kk: "Көшіру болдырылмады", ru: "Перенос отменён", en: "Reversed"}
 import-row-skipped: {kk: "Көшірілмеді", ru: "Не перенесена", en: "Not imported"}

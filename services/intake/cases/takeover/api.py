@@ -1,5 +1,6 @@
 """Routes that check and confirm typed rows, and that show a provider's imports."""
 
+from math import ceil
 from typing import Annotated
 from uuid import UUID
 
@@ -8,8 +9,8 @@ from fastapi import APIRouter, Depends, Query, Request
 from services.intake.access import INTAKE_API_PREFIX, OfficeHeadCaller
 from services.intake.cases.takeover import handlers
 from services.intake.cases.takeover.commands import ImportRows
-from services.intake.cases.takeover.describing import describe_rows, describe_waiting_reversals
-from services.intake.cases.takeover.domain import ImportBatch
+from services.intake.cases.takeover.describing import describe_left_out, describe_rows, describe_waiting_reversals
+from services.intake.cases.takeover.domain import ROWS_PER_BATCH, ImportBatch
 from services.intake.cases.takeover.schemas import ImportDetails, ImportPreview, build_preview
 from shared.case.takeover import ImportResponse, list_imports
 from shared.identity.roles import Role
@@ -83,10 +84,14 @@ async def show_import(
     batch = await work.find_aggregate(ImportBatch, ImportBatch.create_id(key, page))
     items = await describe_rows(work, found, batch, language) if batch and found.state != "rejected" else []
     reversals = await describe_waiting_reversals(work, found)
-    read = [one.record for one in reversals if one.number] + ([key] if any(item.stated for item in items) else [])
+    left_out = await describe_left_out(work, found, page)
+    read = [one.record for one in reversals if one.number]
+    if left_out or any(item.stated for item in items):
+        read.append(key)
     if read:
         await log_data_access(request, caller, read)
-    return ImportDetails(**dict(summary), pages=len(found.parts), items=items, reversals_to_approve=reversals)
+    pages = max(len(found.parts), ceil(left_out.rows / ROWS_PER_BATCH) if left_out else 0)
+    return ImportDetails(**dict(summary), pages=pages, items=items, reversals_to_approve=reversals, left_out=left_out)
 
 
 def _require_may_read_imports(caller: Caller, provider: str) -> None:

@@ -1,14 +1,23 @@
 """Describes an import's rows and the reversals that wait, for the import's page."""
 
 from collections.abc import Mapping
+from decimal import Decimal
 from uuid import UUID
 
 from services.intake.cases.takeover.batches import read_stored_rows
-from services.intake.cases.takeover.domain import Import, ImportBatch, ProposedReversal, RowResult, Spending
+from services.intake.cases.takeover.domain import (
+    ROWS_PER_BATCH,
+    Import,
+    ImportBatch,
+    ProposedReversal,
+    RowResult,
+    Spending,
+)
 from services.intake.cases.takeover.editions import ProviderEditions
 from services.intake.cases.takeover.keys import KeyedRow
+from services.intake.cases.takeover.left_out import load_left_out
 from services.intake.cases.takeover.rows import RunningCaseRow, SignedContractRow, TakeoverRow
-from services.intake.cases.takeover.schemas import ImportedRow, WaitingReversal
+from services.intake.cases.takeover.schemas import ImportedRow, LeftOutOfImport, WaitingReversal
 from shared.case.case import Case
 from shared.case.excerpts import load_case_excerpts
 from shared.case.people.officials import load_official_name
@@ -78,6 +87,21 @@ async def _describe_result(
     is_acted_on = case is not None and find_first_act_since_takeover(case) is not None
     item.is_reversible = not (is_reversed or is_acted_on or result.record in found.proposed_reversals)
     return item
+
+
+async def describe_left_out(work: UnitOfWork, found: Import, page: int) -> LeftOutOfImport | None:
+    if found.state != "awaiting-approval":
+        return None
+    left_out = await load_left_out(work, found.key)
+    if not (left_out.sheets or left_out.rows):
+        return None
+    return LeftOutOfImport(
+        sheets=left_out.sheets,
+        rows=len(left_out.rows),
+        paid=f"{sum(Decimal(one.paid or 0) for one in left_out.rows):.2f}",
+        due=f"{sum(Decimal(one.due or 0) for one in left_out.rows):.2f}",
+        items=left_out.rows[(page - 1) * ROWS_PER_BATCH : page * ROWS_PER_BATCH],
+    )
 
 
 async def describe_waiting_reversals(work: UnitOfWork, found: Import) -> list[WaitingReversal]:

@@ -12,6 +12,7 @@ from services.intake.cases.takeover.domain import Import, ImportBatch, ImportSum
 from services.intake.cases.takeover.drafts import ImportOrigin
 from services.intake.cases.takeover.editions import ProviderEditions
 from services.intake.cases.takeover.keys import add_keys_to_row
+from services.intake.cases.takeover.left_out import LeftOutParts, save_left_out
 from services.intake.cases.takeover.results import CheckResult
 from services.intake.cases.takeover.rows import TakeoverRow
 from shared.case.policies import Policy, load_policies
@@ -56,11 +57,16 @@ async def confirm_import(
     result = await check_import(work, acting, provider, file, rows)
     if result.problems:
         raise refusals.ImportHasWrongRows(problems=len(result.problems))
-    return await start_import(work, acting, provider, file, result)
+    return await start_import(work, acting, provider, file, result, LeftOutParts())
 
 
 async def start_import(
-    work: UnitOfWork, acting: ActorContext, provider: str, file: ImportedFile, result: CheckResult
+    work: UnitOfWork,
+    acting: ActorContext,
+    provider: str,
+    file: ImportedFile,
+    result: CheckResult,
+    left_out: LeftOutParts,
 ) -> str:
     """Store the new rows and return the import's id. Its batches follow by themselves, unless `four-eyes` is on."""
     if not result.new_rows:
@@ -70,6 +76,8 @@ async def start_import(
     await work.create_person_key(key)
     for part, batch in enumerate(split_into_batches(result.new_rows), 1):
         work.save_aggregate(ImportBatch(key, part, Personal(person=key, text=f"[{b','.join(batch).decode()}]")))
+    if needs_approval:
+        save_left_out(work, key, left_out)
     await save_import(work, Import(key, _summarize(provider, file, result), needs_approval, acting.account, work.now))
     return str(key)
 

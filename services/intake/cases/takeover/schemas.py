@@ -7,6 +7,7 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from services.intake.cases.takeover.keys import AnsweredText
+from services.intake.cases.takeover.left_out import LeftOutRow
 from services.intake.cases.takeover.results import CheckResult, RowFinding
 from services.intake.cases.takeover.rows import RowKind
 from shared.case.takeover import ImportResponse
@@ -78,12 +79,23 @@ class WaitingReversal(BaseModel):
     by: str | None
 
 
+class LeftOutOfImport(BaseModel):
+    """What the head chose not to import from the table."""
+
+    sheets: list[str] = Field(description="Those that were not read at all")
+    rows: int
+    paid: str = Field(description="In tenge, of all the rows whose sums could be worked out")
+    due: str
+    items: list[LeftOutRow] = Field(description="One page of the rows")
+
+
 class ImportDetails(ImportResponse):
     """An import with one page of its rows. A rejected import has no rows."""
 
     pages: int
     items: list[ImportedRow]
     reversals_to_approve: list[WaitingReversal]
+    left_out: LeftOutOfImport | None = Field(None, description="Only while the import waits for a second official")
 
 
 def build_preview(result: CheckResult, language: Language) -> ImportPreview:

@@ -81,6 +81,16 @@ async def check_table(work: UnitOfWork, acting: ActorContext, provider: str, tab
     )
 
 
+def iter_answered_texts(found: ReadTable, read: ReadRow) -> Iterator[AnsweredText]:
+    if read.effect:
+        yield AnsweredText(topic="row", heading="", text=str(read.fields.get("name", "")), answer=read.effect)
+    for note in read.notes:
+        source = found.questions[note.question]
+        text = note.text or quote_cell(" · ".join(source.lines))
+        if text or source.topic != "titles":
+            yield AnsweredText(topic=source.topic, heading=source.heading, text=text, answer=note.answer)
+
+
 @dataclass
 class _RowTyper:
     """Turns read rows into typed ones, and remembers what else the table says until each has been checked."""
@@ -167,7 +177,7 @@ class _RowTyper:
         if keys := self._spent_keys.get(index):
             checked.keyed = checked.keyed.model_copy(update={"family_keys": keys})
         if self.needs_approval:
-            checked.keyed = checked.keyed.model_copy(update={"answers": tuple(self._iter_answered_texts(read))})
+            checked.keyed = checked.keyed.model_copy(update={"answers": tuple(iter_answered_texts(self.found, read))})
         if checked.is_new and index in self._spent_earlier:
             checked.problems.append(self._spent_earlier[index])
         doubt = next((one for one in checked.warnings if isinstance(one, RowResemblesSpending)), None)
@@ -188,15 +198,6 @@ class _RowTyper:
             self.unanswered.add(problem)
         else:
             checked.warnings.append(refusals.RowMentionsEnd())
-
-    def _iter_answered_texts(self, read: ReadRow) -> Iterator[AnsweredText]:
-        if read.effect:
-            yield AnsweredText(topic="row", heading="", text=str(read.fields.get("name", "")), answer=read.effect)
-        for note in read.notes:
-            source = self.found.questions[note.question]
-            text = note.text or quote_cell(" · ".join(source.lines))
-            if text or source.topic != "titles":
-                yield AnsweredText(topic=source.topic, heading=source.heading, text=text, answer=note.answer)
 
     def _find_problem(self, alarms: list[QuestionSource], read: ReadRow, checked: CheckedRow) -> Refused | None:
         topics = {source.topic for source in alarms}

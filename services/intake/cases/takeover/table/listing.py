@@ -4,7 +4,8 @@ from collections.abc import Mapping
 from math import ceil
 from typing import NamedTuple, get_args
 
-from services.intake.cases.takeover.table.checking import RowOutcome, UploadedTable
+from services.intake.cases.takeover.left_out import LeftOutParts, LeftOutRow
+from services.intake.cases.takeover.table.checking import RowOutcome, UploadedTable, iter_answered_texts
 from services.intake.cases.takeover.table.matching import ReadRow
 from services.intake.cases.takeover.table.questions import QUOTED_TOPICS, add_sums, list_options
 from services.intake.cases.takeover.table.schemas import PreviewedRow, RowFilter, UnreadText
@@ -28,6 +29,22 @@ def list_rows(table: UploadedTable, outcomes: list[RowOutcome], titles: Titles, 
     indexes = shown[(page - 1) * ROWS_PER_PAGE : page * ROWS_PER_PAGE]
     counts = {name: sum(_is_shown(outcome, name) for outcome in outcomes) for name in get_args(RowFilter)}
     return RowPage([_describe_row(table, index, outcomes[index], titles) for index in indexes], counts, page, pages)
+
+
+def collect_left_out(table: UploadedTable, outcomes: list[RowOutcome]) -> LeftOutParts:
+    left_out = LeftOutParts(sheets=[sheet.name for sheet in table.found.sheets if sheet.skip])
+    for stored, outcome in zip(table.found.rows, outcomes, strict=True):
+        if outcome.state == "left-out":
+            read = ReadRow.model_validate_json(stored)
+            row = {
+                **{name: read.fields.get(name, "") for name in ("sheet", "row", "name")},
+                "text": read.quote,
+                "paid": add_sums([outcome.paid]),
+                "due": add_sums([outcome.due]),
+                "answers": [one for one in iter_answered_texts(table.found, read) if one.answer],
+            }
+            left_out.rows.append(LeftOutRow.model_validate(row))
+    return left_out
 
 
 def _is_shown(outcome: RowOutcome, show: RowFilter) -> bool:

@@ -120,7 +120,7 @@ class Note(NamedTuple):
 class ReadRow(BaseModel):
     """`fields` are those of a `TakeoverRow`, not yet validated. `paid` is a sum that they must add up to.
 
-    `effect` is what the user's answers have done to the row.
+    `effect` is what the user's answers have done to the row. `quote` has its cells, if that may leave it out.
     """
 
     id: str = ""
@@ -130,6 +130,7 @@ class ReadRow(BaseModel):
     is_one_time: bool = False
     notes: list[Note] = []
     effect: Answer | None = None
+    quote: str = ""
 
     @property
     def is_ended(self) -> bool:

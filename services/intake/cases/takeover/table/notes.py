@@ -173,6 +173,8 @@ class SheetNotes:
             payment = self._settle_payment(read, record, name)
             answers = {payment, *(answers if read.is_partly_paid else answers - ANSWERS_ABOUT_PAYMENT)}
         apply_answers(read, {"leave-out"} if record.is_left_out else answers)
+        if read.effect in ("leave-out", "paid-only"):
+            read.quote = quote_cell(" · ".join(filter(None, map(quote_cell, record.row.row.cells))))
 
     def _name_row(self, read: ReadRow) -> str:
         """Rows with one name must not share an answer."""

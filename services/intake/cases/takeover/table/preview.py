@@ -12,7 +12,7 @@ from services.intake.cases.takeover.table import refusals
 from services.intake.cases.takeover.table.catalogue import list_steps_by_service, list_titles_by_code
 from services.intake.cases.takeover.table.checking import CheckedTable, UploadedTable, check_table
 from services.intake.cases.takeover.table.headings import load_table_definition
-from services.intake.cases.takeover.table.listing import list_rows
+from services.intake.cases.takeover.table.listing import collect_left_out, list_rows
 from services.intake.cases.takeover.table.matching import ReadRow, ReadTable, TableFinding
 from services.intake.cases.takeover.table.questions import QuestionCollector
 from services.intake.cases.takeover.table.schemas import RowFilter, TablePreview, TableProblem
@@ -56,7 +56,8 @@ async def confirm_table(
         raise ImportHasWrongRows(problems=problems)
     if checked.result.new_rows and digest != _compute_preview_digest(acting.secret, table, checked.result):
         raise refusals.PreviewIsOutdated
-    return await handlers.start_import(work, acting, provider, table.file, checked.result)
+    left_out = collect_left_out(table, checked.outcomes)
+    return await handlers.start_import(work, acting, provider, table.file, checked.result, left_out)
 
 
 def build_table_preview(
