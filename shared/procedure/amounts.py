@@ -9,12 +9,20 @@ from decimal import Decimal
 
 from pydantic import BeforeValidator, ValidationInfo
 
+from shared.refusal import Refused
 from shared.texts.amounts import InvalidAmount, ThousandsMarkInAmount, parse_tenge
 from shared.texts.sentences import translate_message
 from shared.texts.strict_yaml import HANDWRITTEN_FILE_VALIDATION_CONTEXT, YamlFloat
 
-_AMBIGUOUS_MULTIPLIER_PATTERN = re.compile(r"\+?[1-9][0-9_]*\.[0-9]{2}0")
+AMBIGUOUS_MULTIPLIER_PATTERN = re.compile(r"\+?[1-9][0-9_]*\.[0-9]{2}0")
 """Matches an ambiguous number such as `1.500`, which may mean 1.5 or 1500. It does not match `1.875`."""
+
+
+class UnitDoesNotFit(Refused):
+    """A number is written with another unit than that of its benefit or rule, such as tenge for a number of MCI."""
+
+    status = 422
+    field = "/count"
 
 
 def _get_number_as_written_in_yaml(value: object) -> object:
@@ -39,7 +47,7 @@ def _parse_tenge_amount(value: object, info: ValidationInfo) -> object:
 
 def reject_ambiguous_multiplier(value: object, info: ValidationInfo) -> object:
     written = str(_get_number_as_written_in_yaml(value)).strip()
-    if info.context is HANDWRITTEN_FILE_VALIDATION_CONTEXT and _AMBIGUOUS_MULTIPLIER_PATTERN.fullmatch(written):
+    if info.context is HANDWRITTEN_FILE_VALIDATION_CONTEXT and AMBIGUOUS_MULTIPLIER_PATTERN.fullmatch(written):
         message = "'{written}' is ambiguous: write {whole} or {fraction}"
         whole, fraction = written.replace(".", ""), written.rstrip("0").rstrip(".")
         raise ValueError(translate_message(message, written=written, whole=whole, fraction=fraction))

@@ -3,6 +3,7 @@
 import re
 from contextlib import suppress
 from datetime import date
+from decimal import Decimal
 from fractions import Fraction
 
 from shared.identity.number import InvalidIdentificationNumber, is_bin, parse_iin
@@ -11,14 +12,23 @@ from shared.rules.expression import Value
 from shared.rules.functions import MAX_YEAR, MIN_YEAR
 from shared.rules.numbers import format_number, round_half_up
 from shared.rules.parsing import BOOLEAN_BY_NAME
-from shared.texts.amounts import TENGE_DECIMAL_PLACES, InvalidAmount, parse_tenge
+from shared.texts.amounts import (
+    TENGE_DECIMAL_PLACES,
+    AmountTooLong,
+    InvalidAmount,
+    WrongUnit,
+    count_decimal_places,
+    find_unit_in_titles,
+    parse_count,
+    parse_number,
+    parse_tenge,
+)
 from shared.texts.dates import find_written_date, remove_date_suffix
 from shared.texts.pasted import join_text_into_one_line, normalize_pasted_text
 
 MAX_ANSWER_LENGTH = 1000
 MAX_ANSWER_DIGITS = 18
 """The limit on the digits before the point, and on those after it."""
-_NUMBER_PATTERN = re.compile(r"(?P<whole>[-+]?([0-9]+|[0-9]{1,3}( [0-9]{3})+))([.,](?P<fraction>[0-9]+))?")
 _HALF_CHARACTER_PATTERN = re.compile("[\ud800-\udfff]")
 """Matches what is left of an emoji that a client cut in two. It cannot be stored."""
 _LATIN_BY_CYRILLIC_LOOKALIKE = str.maketrans("авекмнорстухі", "abekmhopctyxi")
@@ -53,10 +63,10 @@ def parse_answer(field: FormColumn, written: str) -> Value:
         case "choice":
             return text
         case "rows":
-            return _require_row_count_in_range(field, _parse_number(text, is_whole=True))
+            return _require_row_count_in_range(field, _parse_number(field, text))
         case "tenge":
             return _require_in_range(field, _parse_sum(text))
-    return _require_in_range(field, _parse_number(text, is_whole=field.type == "integer"))
+    return _require_in_range(field, _parse_number(field, text))
 
 
 def write_answer(field: FormColumn, value: Value) -> str:
@@ -112,14 +122,18 @@ def _parse_sum(text: str) -> Fraction:
         raise InvalidAnswer(error.error_type, decimal_places=TENGE_DECIMAL_PLACES) from None
 
 
-def _parse_number(text: str, *, is_whole: bool) -> Fraction:
-    match = _NUMBER_PATTERN.fullmatch(text)
-    if match is None or (is_whole and match["fraction"] not in (None, "0", "00")):  # `1,000` may mean a thousand.
-        raise InvalidAnswer("int_parsing" if is_whole else "number_parsing")
-    whole, fraction = match["whole"].replace(" ", ""), match["fraction"] or "0"
-    if max(len(whole.lstrip("+-")), len(fraction)) > MAX_ANSWER_DIGITS:
+def _parse_number(field: FormColumn, text: str) -> Fraction:
+    unit = find_unit_in_titles(*field.title.text_by_language.values())
+    is_whole = field.type != "number"
+    try:
+        number = Decimal(parse_count(text, unit or "items")) if is_whole else parse_number(text, unit)
+    except (WrongUnit, AmountTooLong) as error:
+        raise InvalidAnswer(error.error_type) from None
+    except InvalidAmount:
+        raise InvalidAnswer("int_parsing" if is_whole else "number_parsing") from None
+    if count_decimal_places(number) > MAX_ANSWER_DIGITS:
         raise InvalidAnswer("decimal_max_digits")
-    return Fraction(f"{whole}.{fraction}")
+    return Fraction(number)
 
 
 def _require_in_range(field: FormColumn, number: Fraction) -> Fraction:

@@ -9,9 +9,16 @@ from decimal import Context, Decimal
 from unicodedata import normalize
 
 from shared.tables import refusals
-from shared.texts.amounts import TENGE_DECIMAL_PLACES, InvalidAmount, parse_tenge
+from shared.texts.amounts import (
+    TENGE_DECIMAL_PLACES,
+    InvalidAmount,
+    count_decimal_places,
+    parse_count,
+    parse_number,
+    parse_tenge,
+)
 from shared.texts.dates import find_written_date, remove_date_suffix
-from shared.texts.pasted import remove_invisible_characters
+from shared.texts.pasted import normalize_pasted_text, remove_invisible_characters
 
 CellValue = str | int | float | bool | date | time | None
 MAX_CELL_LENGTH = 32_767
@@ -22,7 +29,8 @@ SPREADSHEET_PRECISION_DIGITS = 15
 They save 17 digits in the file, but the last two are floating-point noise.
 """
 _CONTROL_CHARACTER_PATTERN = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]")
-_FLOAT_ARTIFACT_PATTERN = re.compile(r"-?(?=[0-9.]{17})[0-9]+\.[0-9]{3,}")
+_FLOAT_ARTIFACT_PATTERN = re.compile(r"-?(?=[0-9.,]{17})[0-9]+[.,][0-9]{3,}")
+_COMMA_BEFORE_THOUSANDS_PATTERN = re.compile(r"\W?[1-9][0-9\s]*,[0-9]{3}")
 _EXPONENT_PATTERN = re.compile(r"[0-9][eE][-+]?[0-9]")
 """Matches text such as `1,5E+06`, which a spreadsheet program writes after rounding the number."""
 
@@ -104,34 +112,34 @@ def count(cell: CellValue) -> int:
 
     `2,00` is accepted, because some programs show every number with two decimals.
     """
-    if isinstance(cell, str):
-        cell = drop_zero_decimals(cell.strip())
-    value = parse_decimal(cell, 0, refusals.CellIsNotWholeNumber)
+    try:
+        value = parse_count(_drop_float_noise(cell, 0))
+    except InvalidAmount:
+        raise refusals.CellIsNotWholeNumber from None
     if value < 0:
         raise refusals.CellIsNotWholeNumber
-    return int(value)
+    return value
 
 
 def parse_decimal(cell: CellValue, places: int, refusal: type[refusals.TableImportError]) -> Decimal:
-    """Parse an exact number with at most `places` decimals.
-
-    Text may use spaces between thousands and a decimal comma.
-    """
-    if isinstance(cell, bool | date | time) or cell is None:
+    """Parse an exact number without a unit and with at most `places` decimals."""
+    if isinstance(cell, str) and _COMMA_BEFORE_THOUSANDS_PATTERN.fullmatch(cell.strip()):
         raise refusal
-    number_text = _normalize_number_text(str(_drop_float_noise(cell, places)))
-    fraction = rf"(\.[0-9]{{1,{places}}})?" if places else ""
-    if not re.fullmatch(rf"-?[0-9]{{1,18}}{fraction}", number_text):
+    try:
+        number = parse_number(_drop_float_noise(cell, places), None)
+    except InvalidAmount:
+        raise refusal from None
+    if count_decimal_places(number) > places:
         raise refusal
-    return Decimal(number_text)
+    return number
 
 
 def _drop_float_noise(cell: CellValue, places: int) -> CellValue:
     """Round away floating-point noise, as in 0.30000000000000004, and return the number as a spreadsheet would show it."""
     if isinstance(cell, int | float) and not isinstance(cell, bool):
         return _round_to_spreadsheet_precision(Decimal(repr(cell)), places)
-    if isinstance(cell, str) and _FLOAT_ARTIFACT_PATTERN.fullmatch(number_text := _normalize_number_text(cell)):
-        return _round_to_spreadsheet_precision(Decimal(number_text), places)
+    if isinstance(cell, str) and _FLOAT_ARTIFACT_PATTERN.fullmatch("".join(normalize_pasted_text(cell).split())):
+        return _round_to_spreadsheet_precision(parse_number(cell, None), places)
     return cell
 
 
@@ -147,15 +155,3 @@ def _round_to_spreadsheet_precision(exact: Decimal, places: int) -> str:
             raise refusals.NumberLostDigitsInSpreadsheet
         exact = rounded.normalize()
     return format(exact, "f")
-
-
-def _normalize_number_text(number_text: str) -> str:
-    """Convert a number written as `1 500 000,50` or `−5` to the form that Decimal parses.
-
-    A decimal comma becomes a point. In `1,500` or `1,500.00`, the comma may instead separate thousands. Such a comma is
-    left unchanged, so that parsing fails and the value is not guessed.
-    """
-    digits = re.sub(r"\s", "", number_text).replace("\u2212", "-")
-    if "." in digits or re.fullmatch(r"-?[1-9][0-9]*,[0-9]{3}", digits):
-        return digits
-    return digits.replace(",", ".", 1)

@@ -228,16 +228,16 @@ amount:
     kk: "Цифрмен жазыңыз, тиынды нүктеден кейін: 1500000.00."
     ru: "Напишите цифрами, тиыны после точки: 1500000.00."
     en: "Write it in digits, with a point before the tiyn: 1500000.00."
-currency-in-quantity:
-  types: [currency_in_quantity]
+unit:
+  types: [wrong_unit]
   what:
-    kk: Мұнда ақша сомасы емес, саны жазылады
-    ru: Здесь указывают количество, а не сумму денег
-    en: This field takes a quantity, not a sum of money
+    kk: Өлшем бірлігі бұл өріске сәйкес келмейді
+    ru: Единица измерения не подходит к этому полю
+    en: The unit does not fit this field
   how:
-    kk: Көмектің өз бірлігімен, мысалы АЕК-пен, тек санды жазыңыз.
-    ru: Напишите только число в единицах этой помощи, например в МРП.
-    en: Write only the number, in the unit of the benefit, such as MCI.
+    kk: Санды өрістің өз бірлігімен жазыңыз. Теңге, АЕК және басқа бірліктер бір-біріне қайта есептелмейді.
+    ru: Напишите число в единицах самого поля. Тенге, МРП и другие единицы друг в друга не пересчитываются.
+    en: Write the number in the field's own unit. Tenge, MCI and other units are not converted into each other.
 thousands:
   types: [thousands_marked]
   what:

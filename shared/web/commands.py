@@ -5,7 +5,18 @@ from datetime import UTC, date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict, Field, StringConstraints, ValidationInfo
+from pydantic import (
+    AwareDatetime,
+    BaseModel,
+    BeforeValidator,
+    ConfigDict,
+    Field,
+    StringConstraints,
+    ValidationInfo,
+    ValidatorFunctionWrapHandler,
+    WrapValidator,
+)
+from pydantic_core import PydanticKnownError
 
 from shared.case.case import Case
 from shared.case.people.assignees import resolve_executor_replaced_by_deputy
@@ -16,7 +27,16 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.aggregate import Aggregate
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.procedure.format import ProcedureStep
-from shared.texts.amounts import validate_tenge
+from shared.texts.amounts import (
+    InvalidAmount,
+    Unit,
+    WrongUnit,
+    build_field_error,
+    parse_count,
+    read_quantity,
+    validate_tenge,
+    with_unit,
+)
 from shared.texts.pasted import join_text_into_one_line, normalize_pasted_text
 from shared.web.etag import ETagVersions, require_expected_version
 
@@ -76,6 +96,34 @@ def _parse_amount_unless_already_stored(value: object, info: ValidationInfo) -> 
 
 PARSE_TENGE = BeforeValidator(_parse_amount_unless_already_stored)
 """The validator of every amount of money in a request."""
+
+
+def _parse_quantity(value: object, validate: ValidatorFunctionWrapHandler, info: ValidationInfo) -> object:
+    if info.context is STORED_INPUT_VALIDATION_CONTEXT:
+        return validate(value)
+    try:
+        quantity = read_quantity(value, is_sum=True)
+    except InvalidAmount as error:
+        raise build_field_error(error) from None
+    return with_unit(validate(quantity), quantity.unit)
+
+
+PARSE_QUANTITY = WrapValidator(_parse_quantity)
+"""The validator of an amount whose unit depends on the procedure. The handler must check it with `fits_unit`."""
+
+
+def build_count_validator(unit: Unit) -> BeforeValidator:
+    """Let a whole number be written with its unit."""
+
+    def parse(value: object) -> object:
+        try:
+            return parse_count(value, unit) if isinstance(value, str) else value
+        except WrongUnit as error:
+            raise build_field_error(error) from None
+        except InvalidAmount:
+            raise PydanticKnownError("int_parsing") from None
+
+    return BeforeValidator(parse)
 
 
 class Command(BaseModel):

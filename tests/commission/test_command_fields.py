@@ -1,10 +1,9 @@
 """Input that looks valid but would put a wrong quantity or empty reasons into a decision."""
 
-from decimal import Decimal
-
 import pytest
 from pydantic import TypeAdapter, ValidationError
 
+from services.commission.benefits.entitlement.calculation import validate_benefit_proposal
 from services.commission.benefits.entitlement.commands import (
     BenefitQuantity,
     CancelLastRepayment,
@@ -12,18 +11,27 @@ from services.commission.benefits.entitlement.commands import (
     CancelWriteOff,
 )
 from services.intake.disputes.complaint.commands import SatisfyComplaint
+from shared.procedure.amounts import UnitDoesNotFit
+from shared.procedure.editions import load_all_editions
 from shared.web.commands import Command
 from shared.web.printed_text import PrintedText
 
 
-@pytest.mark.parametrize("written", ["100 тг", "₸100", "100\N{NO-BREAK SPACE}теңге"])
-def test_quantity_with_a_currency_is_refused(written: str) -> None:
-    with pytest.raises(ValidationError, match="currency_in_quantity"):
-        TypeAdapter(BenefitQuantity).validate_python(written)
+def propose_help_in_mci(written: str) -> str:
+    gives = load_all_editions()["sozak-2015/hardship"].edition.procedure.gives
+    assert gives
+    return validate_benefit_proposal(gives, "hardship", TypeAdapter(BenefitQuantity).validate_python(written)).count
 
 
-def test_quantity_may_have_a_decimal_comma() -> None:
-    assert TypeAdapter(BenefitQuantity).validate_python("21,9") == Decimal("21.9")
+@pytest.mark.parametrize("written", ["100 тг", "₸100", "100\N{NO-BREAK SPACE}теңге", "20%"])
+def test_quantity_in_another_unit_than_the_benefits_is_refused(written: str) -> None:
+    with pytest.raises(UnitDoesNotFit):
+        propose_help_in_mci(written)
+
+
+@pytest.mark.parametrize("written", ["21,9", "21,9 МРП", "21.90АЕК"])
+def test_quantity_may_have_a_decimal_comma_and_the_benefits_unit(written: str) -> None:
+    assert propose_help_in_mci(written) == "21.9"
 
 
 def test_reasons_of_invisible_characters_are_refused_as_empty() -> None:

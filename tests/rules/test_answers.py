@@ -13,6 +13,7 @@ from tests.rules.acts import build_edition, create_calculator, load_template
 EDITION = build_edition(
     fields="""
     - {code: age, type: integer, min: 0, max: 120, required: false}
+    - {code: term, type: integer, required: false, title: {kk: Мерзім, ru: "Срок, месяцев", en: Term}}
     - {code: area, type: number, required: false}
     - {code: pay, type: tenge, required: false}
     - {code: day, type: date, required: false}
@@ -37,6 +38,8 @@ def check(written, edition=EDITION, **options):
     [
         ("age", " 18,00", "18"),
         ("area", "1\N{NO-BREAK SPACE}200,125", "1200.125"),
+        ("age", "18 шт.", "18"),
+        ("term", "6 месяцев", "6"),
         ("area", "−0.5", "-0.5"),
         ("pay", "150 000,5 тг", "150000.50"),
         ("day", "5.2.2026 г.", "2026-02-05"),
@@ -54,6 +57,7 @@ def test_answer_is_stored_in_one_form(code, written, stored):
             {"age": "1,000", "area": "1e3", "pay": "1.500"},
             {"age": "int_parsing", "area": "number_parsing", "pay": "thousands_marked"},
         ),
+        ({"term": "1 жыл", "area": "5%", "pay": "30 МРП"}, dict.fromkeys(("term", "area", "pay"), "wrong_unit")),
         ({"age": "121", "pay": "-1"}, {"age": "less_than_equal", "pay": "greater_than_equal"}),
         ({"day": "30.02.2026", "child": "123456789012"}, {"day": "date_parsing", "child": "iin_parsing"}),
         ({"day": "0026-02-05", "owns": "perhaps"}, {"day": "date_greater_than", "owns": "bool_parsing"}),

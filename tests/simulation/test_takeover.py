@@ -552,14 +552,16 @@ async def test_implausible_sums_are_noticed_and_charged_to_their_years(office: O
         SPENDING | {"sum": "100000000", "spent_on": "2025-04-01"},
         SPENDING | {"sum": "600"},
         BENEFIT | {"sum": "4325"},
+        HELP | {"number": "person-2", "sum": "30"},
     )
     assert list_codes(preview["problems"]) == [(2, "sum", "row-sum-far-above-act")]
     assert list_codes(preview["warnings"]) == [
         (3, "sum", "row-sum-differs-from-act"),
         (4, "sum", "row-sum-unusual"),
         (5, "sum", "row-sum-unusual"),
+        (7, "sum", "row-sum-unusual"),
     ]
-    assert preview["budgets"] == [{"year": 2025, "sum": "100000000.00"}, {"year": 2026, "sum": "2043850.00"}]
+    assert preview["budgets"] == [{"year": 2025, "sum": "100000000.00"}, {"year": 2026, "sum": "2043880.00"}]
 
 
 async def test_family_benefit_granted_here_is_noticed_for_a_member(office: Office) -> None:

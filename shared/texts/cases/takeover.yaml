@@ -114,7 +114,7 @@ problems:
   row-sum-unusual:
     title: {kk: "Сома әдеттен тыс", ru: "Необычная сумма", en: "The sum is unusual"}
     detail: {kk: "Ол {least:money} теңгеден аз немесе {most:money} теңгеден көп.", ru: "Она меньше {least:money} или больше {most:money} тенге.", en: "It is below {least:money} or above {most:money} tenge."}
-    fix: {kk: "Үтірді және соманың мыңмен жазылмағанын тексеріңіз. Жолдағы сома көшіріледі.", ru: "Проверьте запятую и не указана ли сумма в тысячах. Перенесена будет сумма из строки.", en: "Check the decimal comma, and that the sum is not in thousands. The row's sum will be imported."}
+    fix: {kk: "Үтірді және соманың мыңмен не АЕК-пен жазылмағанын тексеріңіз. Жолдағы сома көшіріледі.", ru: "Проверьте запятую и не указана ли сумма в тысячах или МРП. Перенесена будет сумма из строки.", en: "Check the decimal comma, and that the sum is not in thousands or MCI. The row's sum will be imported."}
   spending-may-be-imported:
     title: {kk: "Күні мен сомасы осындай шығыс бұрын көшірілген", ru: "Расход с такой датой и суммой уже перенесён", en: "A spending with this day and sum was imported earlier"}
     detail: {kk: "Оның төлем құжаты немесе көмек түрі басқа болған.", ru: "У него был другой платёжный документ или вид помощи.", en: "It had another payment document or benefit."}

@@ -63,6 +63,12 @@ problems:
   call-needs-both-times:
     title: {kk: "Қабылдаудың басталуы да, аяқталуы да керек", ru: "Нужны и начало, и окончание приёма", en: "A call needs both its opening and its closing time"}
     fix: {kk: "Екеуін де көрсетіңіз немесе барлық жолды бос қалдырыңыз.", ru: "Укажите оба или оставьте все поля пустыми.", en: "Enter both, or leave all its fields empty."}
+  call-needs-closing-hour:
+    title: {kk: "Қабылдау аяқталатын күннің уақыты көрсетілмеген", ru: "У дня окончания приёма не указано время", en: "The call's closing day has no time"}
+    fix: {kk: "Уақытын қосыңыз, мысалы 2031-02-21T18:00. Әйтпесе қабылдау сол күн басталғанда аяқталар еді.", ru: "Добавьте время, например 2031-02-21T18:00. Иначе приём закончился бы в начале этого дня.", en: "Add the time, as in 2031-02-21T18:00. Otherwise the call would close as that day begins."}
+  unit-does-not-fit:
+    title: {kk: "Өлшем бірлігі бұл өріске сәйкес келмейді", ru: "Единица измерения не подходит к этому полю", en: "The unit does not fit this field"}
+    fix: {kk: "Санды өрістің өз бірлігімен жазыңыз. Теңге, АЕК және басқа бірліктер бір-біріне қайта есептелмейді.", ru: "Напишите число в единицах самого поля. Тенге, МРП и другие единицы друг в друга не пересчитываются.", en: "Write the number in the field's own unit. Tenge, MCI and other units are not converted into each other."}
   invalid-multiple:
     title: {kk: "Мұнда сан күтіледі", ru: "Здесь ожидается число", en: "A number is expected here"}
     fix: {kk: "Цифрмен жазыңыз, мысалы 20 немесе 21,5.", ru: "Напишите цифрами, например 20 или 21,5.", en: "Write it in digits, such as 20 or 21.5."}

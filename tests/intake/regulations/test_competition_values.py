@@ -12,6 +12,7 @@ from services.intake.regulations.act.commands import CopyLegalActForRegion
 from services.intake.regulations.act.regional_copy import write_regional_copy_of_act
 from services.intake.regulations.act.values.changes import apply_requested_values_to_procedure
 from services.intake.regulations.act.values.commands import FirstCallValue, ProcedureValues, QuorumValue
+from services.intake.regulations.act.values.current import dump_editable_settings
 from services.intake.regulations.act.values.files import write_regional_values_into_copied_act
 from services.intake.regulations.act.values.first_call import build_first_call
 from services.intake.regulations.act.values.refusals import SettlementsRequired
@@ -50,6 +51,8 @@ def write_copy(code: str, folder: Path, **fields: Any) -> str:
         ({"expertise": {"mistyped": None}}, "value-not-in-procedure", "expertise/mistyped"),
         ({"rules": {"least_own_percent": {"value": 200}}}, "value-contradicts-procedure", "rules/least_own_percent"),
         ({"rules": {"report_months": {"value": "1,5"}}}, "value-contradicts-procedure", "rules/report_months"),
+        ({"rules": {"ceiling": {"value": "1000 МРП"}}}, "unit-does-not-fit", "rules/ceiling/value"),
+        ({"rules": {"report_months": {"value": "1 год"}}}, "unit-does-not-fit", "rules/report_months/value"),
     ],
 )
 def test_value_that_would_block_the_competition_is_refused(values: dict[str, Any], code: str, field: str) -> None:
@@ -58,8 +61,45 @@ def test_value_that_would_block_the_competition_is_refused(values: dict[str, Any
     assert (refused.value.code(), refused.value.field) == (code, f"/values/{field}")
 
 
+def test_value_may_be_written_with_its_own_unit() -> None:
+    rules = {"ceiling": "3 000 000 тенге", "least_own_percent": "25%", "report_months": "2 ай"}
+    values = {
+        "rules": {code: {"value": value} for code, value in rules.items()},
+        "scores": {"need": {"most": "20 баллов"}},
+        "pass_mark": {"value": "12,5 балла"},
+        "quorum": {"comparison": "at_least", "share": "75 %"},
+    }
+    procedure = apply_requested_values_to_procedure(load_data(), ProcedureValues(**values))
+    stored = dump_editable_settings(procedure, {})
+    assert [stored["rules"][code]["value"] for code in rules] == ["3000000", "25", "2"]
+    assert stored["scores"]["need"]["most"] == 20
+    assert (stored["pass_mark"]["value"], stored["quorum"]["share"]) == ("12.5", "3/4")
+
+
 @pytest.mark.parametrize(
-    ("comparison", "share"), [("at_least", "5"), ("at_least", "0"), ("more_than", "1"), ("more_than", "2/3")]
+    "values",
+    [
+        {"pass_mark": {"value": "12 МРП"}},
+        {"asks": {"mci": "300 тг"}},
+        {"asks": {"tenge": "300 АЕК"}},
+        {"means": {"percent": "2 МРП"}},
+    ],
+)
+def test_value_in_another_unit_is_refused(values: dict[str, Any]) -> None:
+    with pytest.raises(ValidationError, match="wrong_unit"):
+        ProcedureValues(**values)
+
+
+def test_call_cannot_close_on_a_day_without_a_time() -> None:
+    with pytest.raises(ValidationError) as invalid:
+        FirstCallValue(opens="2031-02-03", closes="2031-02-21")
+    [error] = invalid.value.errors()
+    assert (error["loc"], error["ctx"]["error"].code()) == (("closes",), "call-needs-closing-hour")
+
+
+@pytest.mark.parametrize(
+    ("comparison", "share"),
+    [("at_least", "0,5 МРП"), ("at_least", "5"), ("at_least", "0"), ("more_than", "1"), ("more_than", "2/3")],
 )
 def test_impossible_quorum_is_refused(comparison: str, share: str) -> None:
     with pytest.raises(ValidationError):

@@ -13,6 +13,7 @@ from shared.calendar.deadline import compute_applicant_deadline
 from shared.case.award import find_day_of_vote
 from shared.case.case import Case
 from shared.case.money.benefit_calculation import calculate_benefit
+from shared.case.money.benefit_texts import get_benefit_amount_unit
 from shared.case.money.figures import (
     build_subject_id_for_reference_amounts,
     collect_reference_amounts,
@@ -20,6 +21,7 @@ from shared.case.money.figures import (
 )
 from shared.contracts.commission import Giving, Proposed
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.amounts import UnitDoesNotFit
 from shared.procedure.benefits import (
     LIFE_EVENT_DATE_FIELD,
     MONTHLY_CALCULATION_INDEX_CODE,
@@ -28,17 +30,19 @@ from shared.procedure.benefits import (
     parse_life_event_date,
 )
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, ReferenceAmountNotSet, find_reference_amount
+from shared.texts.amounts import fits_unit
 from shared.texts.texts import load_display_names
 
 
 def validate_benefit_proposal(gives: BenefitRules, what: str | None, count: Decimal | None) -> Proposed:
     """Check a proposed benefit and quantity against the procedure, and return the proposal.
 
-    Raises UnknownBenefit, BenefitAmountMissing, BenefitAmountAboveMaximum or BenefitAmountFixedByLaw.
+    Raises UnknownBenefit, UnitDoesNotFit, BenefitAmountMissing, BenefitAmountAboveMaximum or BenefitAmountFixedByLaw.
     """
     definition = gives.find_benefit(what)
     if definition is None:
         raise UnknownBenefit
+    require_unit_of_benefit(definition, count)
     if definition.amount is not None:
         return _validate_proposal_of_formula(definition, count)
     if definition.up_to and count is None:
@@ -48,6 +52,11 @@ def validate_benefit_proposal(gives: BenefitRules, what: str | None, count: Deci
     if not definition.up_to and count not in (None, definition.max_amount):
         raise BenefitAmountFixedByLaw(count=definition.max_amount, paragraph=definition.paragraph)
     return Proposed(what=definition.code, count=f"{(definition.max_amount if count is None else count).normalize():f}")
+
+
+def require_unit_of_benefit(definition: BenefitDefinition, count: Decimal | None) -> None:
+    if not fits_unit(count, get_benefit_amount_unit(definition)):
+        raise UnitDoesNotFit
 
 
 def _validate_proposal_of_formula(definition: BenefitDefinition, count: Decimal | None) -> Proposed:

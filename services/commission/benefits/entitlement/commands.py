@@ -8,8 +8,14 @@ from pydantic import BeforeValidator, Field
 from pydantic_core import PydanticKnownError
 
 from shared.contracts.schema_names import published_as
-from shared.texts.amounts import reject_currency_sign
-from shared.web.commands import PARSE_TENGE, Command, NonEmptyInputLine, NonEmptyInputText, PlausibleDate
+from shared.web.commands import (
+    PARSE_QUANTITY,
+    PARSE_TENGE,
+    Command,
+    NonEmptyInputLine,
+    NonEmptyInputText,
+    PlausibleDate,
+)
 from shared.web.printed_text import VisibleText
 
 
@@ -25,8 +31,7 @@ EntryNumber = Annotated[int, Field(ge=1, lt=2**31), REJECT_BOOLEAN]
 BenefitQuantity = Annotated[
     Decimal,
     Field(gt=0, max_digits=12, decimal_places=2, examples=["60"]),
-    PARSE_TENGE,
-    BeforeValidator(reject_currency_sign),
+    PARSE_QUANTITY,
 ]
 TengeAmount = Annotated[Decimal, Field(ge=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), PARSE_TENGE]
 RepaidSum = Annotated[Decimal, Field(gt=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), PARSE_TENGE]

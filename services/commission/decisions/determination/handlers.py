@@ -8,7 +8,11 @@ from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
-from services.commission.benefits.entitlement.calculation import calculate_benefit_as_voted, validate_benefit_proposal
+from services.commission.benefits.entitlement.calculation import (
+    calculate_benefit_as_voted,
+    require_unit_of_benefit,
+    validate_benefit_proposal,
+)
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import claim_coverage
 from services.commission.benefits.entitlement.grant_coverage import load_coverage_in_force
@@ -290,6 +294,7 @@ def _choose_benefit_to_grant(case: Case, gives: BenefitRules, command: GrantAppl
         raise CommissionFoundNoNeedForAssistance
     if command.what not in (None, benefit.what):
         raise UnknownBenefit
+    require_unit_of_benefit(gives.get_benefit(benefit.what), command.count)
     if command.count not in (None, Decimal(benefit.count)):
         raise BenefitAmountFixedByLaw(count=benefit.count)
     return benefit

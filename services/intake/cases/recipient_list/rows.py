@@ -1,6 +1,7 @@
 """Parse the rows of an uploaded table into people."""
 
 import re
+from contextlib import suppress
 from decimal import Decimal
 from typing import Any, NamedTuple
 
@@ -21,6 +22,7 @@ from shared.tables.people import (
 )
 from shared.tables.refusals import CellWithoutHeading
 from shared.tables.rows import TableRowReader
+from shared.texts.amounts import InvalidAmount, parse_number
 
 
 class ImportedPersonRow(RegulationModel):
@@ -53,8 +55,15 @@ _SUM_LIKE_CELL_PATTERN = re.compile(r"(?![0-9]{1,2}[.,][0-9]{2}[.,])[0-9][0-9\s.
 _MCI_HEADING_PATTERN = re.compile(
     r"(?!.*(доход|табыс|income|пенси|зейнет|комисси|удерж)).*(?<![^\W\d])(мрп|аек|mci)\b", re.IGNORECASE | re.DOTALL
 )
-_MCI_CELL_PATTERN = re.compile(r"([0-9]{1,3}(?:[.,][0-9]{1,2})?)\s*(?:мрп|аек|mci)?", re.IGNORECASE)
-"""Matches a cell with a multiple of the monthly calculation index. Numbers from 1,000 up are taken as tenge instead."""
+LEAST_TENGE_IN_COLUMN_OF_MCI = 1000
+
+
+def _find_multiple_of_index(text: str) -> Decimal | None:
+    """Return the number of monthly calculation indices in a cell, unless it seems to hold tenge."""
+    with suppress(InvalidAmount):
+        if 0 <= (count := parse_number(text, "mci", is_sum=True)) < LEAST_TENGE_IN_COLUMN_OF_MCI:
+            return count
+    return None
 
 
 class _FirstRow(NamedTuple):
@@ -119,8 +128,8 @@ class PersonRowParser:
         if not isinstance(cell, str | int | float):
             return
         text, mci = str(cell).strip(), self.act_mci if _MCI_HEADING_PATTERN.match(heading) else None
-        if mci and (multiple := _MCI_CELL_PATTERN.fullmatch(text)):
-            if (count := Decimal(multiple[1].replace(",", "."))) != mci:
+        if mci and (count := _find_multiple_of_index(text)) is not None:
+            if count != mci:
                 row.add_error_at(position, refusals.MciDiffersFromAct(stated=str(count), given=str(mci)))
         elif _SUM_LIKE_CELL_PATTERN.fullmatch(text) and (mci or self._is_sum_heading(heading)):
             try:

@@ -175,6 +175,8 @@ class RowChecker:
         if isinstance(row, SignedContractRow):
             await self._check_sum_of_contract(checked, row, published)
             return grants.build_contract_grant(row)
+        if isinstance(row, RunningCaseRow) and row.amount:
+            checked.warnings += (one.attach_to_field("/amount") for one in sums.check_sum_is_usual(row.amount))
         gives = published.edition.procedure.gives
         if isinstance(row, RunningCaseRow) or gives is None:
             return None
@@ -183,7 +185,7 @@ class RowChecker:
         definition = gives.get_benefit(row.benefit)
         if definition.amount is None:
             checked.warnings += sums.compare_sum_with_act(row.sum, Decimal(most.sum), may_be_less=definition.up_to)
-        else:
+        if definition.amount is not None or (definition.up_to and row.sum < Decimal(most.sum)):
             checked.warnings += sums.check_sum_is_usual(row.sum)
         if definition.has_schedule:
             grant = grants.build_stated_grant(row, most, published.edition, entered, today)

@@ -214,7 +214,7 @@ class SumIsOfOnePayment(Refused):
 
 
 class RowSumUnusual(Refused):
-    """A warning: a contract, a spending or a calculated payment is below `least` or above `most` tenge."""
+    """A warning: a sum that the act does not fix is below `least` or above `most` tenge."""
 
     status = 422
     field = "/sum"

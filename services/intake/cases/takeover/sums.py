@@ -9,7 +9,7 @@ from shared.refusal import Refused
 
 TIMES_THE_ACT_THAT_IS_A_TYPO = 10
 LEAST_USUAL_TENGE, MOST_USUAL_TENGE = 1_000, 50_000_000
-"""Of a contract or a spending. Less suggests a sum in thousands, and more a lost decimal comma."""
+"""Less suggests a sum in thousands or in MCI, and more a lost decimal comma."""
 
 
 def compare_sum_with_act(stated: Decimal, most: Decimal, *, may_be_less: bool) -> Iterator[Refused]:

@@ -5,13 +5,12 @@ API validates everything, so a text that is not a number is passed on as it is.
 """
 
 from collections.abc import Iterator
-from contextlib import suppress
 
 from services.portal.api_types import Problem
 from services.portal.form_types import FormValues
+from services.portal.forms import parse_integer
 from shared.texts.languages import LANGUAGES, Language
 from shared.texts.paragraphs import format_paragraph_reference
-from shared.texts.pasted import normalize_pasted_text
 
 Inputs = dict[str, str]
 MULTI_ROW_SECTIONS = ("gives", "rules", "terms", "documents", "refusal_grounds", "requisites", "expertise", "scores")
@@ -146,9 +145,12 @@ def _read_row(part: str, row: Inputs) -> FormValues:
     }
     boxes = {"gives": () if row.get("row") == COLLAPSED_ROW_MARKER else ("up_to", "family"), "documents": ("required",)}
     fields |= {name: name in row for name in boxes.get(part, ())}
-    fields |= {name: _read_integer(row[name]) for name in ("percent", "months") if name in row}
+    fields |= {name: parse_integer(row[name], name) for name in ("percent", "months") if name in row}
     fields |= {name: row[name] for name in ("comparison", "share") if name in row}
-    fields |= {name: _read_integer(row[name]) if row[name] else None for name in ("times", "most") if name in row}
+    counts = {"times": "items", "most": "points"}
+    fields |= {
+        name: parse_integer(row[name], unit) if row[name] else None for name, unit in counts.items() if name in row
+    }
     if "amount" in row:
         fields["tenge" if row.get("unit") == "tenge" else "mci"] = row["amount"]
     if "day.day" in row:
@@ -156,7 +158,8 @@ def _read_row(part: str, row: Inputs) -> FormValues:
     for name in TIME_LIMIT_FIELDS:
         if (count := row.get(f"{name}.count")) is not None:
             is_left_out = name == "within" and not count
-            fields[name] = None if is_left_out else {row.get(f"{name}.unit", ""): _read_integer(count)}
+            unit = row.get(f"{name}.unit", "")
+            fields[name] = None if is_left_out else {unit: parse_integer(count, unit)}
     for name in TITLE_FIELDS:
         if f"{name}.kk" in row:
             line_break = "\n" if name == "text" else " "
@@ -173,12 +176,6 @@ def _choose_benefit_titles(row: Inputs, fields: FormValues) -> FormValues:
     if "hide" in row or (row.get("row") == NEW_ROW_MARKER and not fields.get("public_title")):
         return {"title": None, "public_title": fields.get("public_title") or fields.get("title")}
     return {}
-
-
-def _read_integer(text: str) -> int | str:
-    with suppress(ValueError):
-        return int(normalize_pasted_text(text))
-    return text
 
 
 def group_errors_by_row(problem: Problem, inputs: Inputs) -> dict[str, str]:

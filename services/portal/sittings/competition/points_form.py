@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from typing import NotRequired, TypedDict
 
 from services.portal.api_types import CriterionResponse
+from services.portal.forms import parse_integer
 from services.portal.visit import PortalRequestContext
 
-MAX_POINTS_DIGITS = 4
 SIGNED_FORM_ID_INPUT = "points-form"
 """The name of the hidden, signed input that identifies a points form, so that the form can be shown again after a login."""
 
@@ -33,9 +33,9 @@ def parse_points_from_form(
     points, errors = {}, {}
     for criterion in criteria:
         name = f"{application}.{criterion['code']}"
-        text = typed.get(name, "").strip()
-        if text.isdecimal() and len(text) <= MAX_POINTS_DIGITS and int(text) <= criterion["most"]:
-            points[criterion["code"]] = int(text)
+        given = parse_integer(typed.get(name, ""), "points")
+        if isinstance(given, int) and 0 <= given <= criterion["most"]:
+            points[criterion["code"]] = given
         else:
             errors[name] = visit.translate("points-wrong").format(criterion["title"], criterion["most"])
     return points, errors

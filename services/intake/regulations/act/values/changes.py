@@ -20,6 +20,7 @@ from services.intake.regulations.act.values.editing import (
 )
 from services.intake.regulations.act.values.selection import iter_errors_in_criteria, update_rules_of_selection
 from shared.calendar.term import Term
+from shared.procedure.amounts import UnitDoesNotFit
 from shared.procedure.basics import StepPrecondition
 from shared.procedure.benefit_checks import check_benefit_definitions
 from shared.procedure.checks import check_procedure_consistency
@@ -27,6 +28,7 @@ from shared.procedure.display_names import format_time_limit
 from shared.procedure.format import Procedure
 from shared.procedure.validation_messages import describe_regulation_error
 from shared.refusal import Refused, raise_combined_request_errors
+from shared.texts.amounts import find_unit_in_titles, fits_unit
 from shared.texts.strict_yaml import YamlKeyPath
 from shared.validation_messages import describe_validation_errors
 
@@ -53,6 +55,7 @@ def apply_requested_values_to_procedure(data: Values, values: ProcedureValues, p
     given = values.model_dump(mode="json", exclude_unset=True, exclude={"gives": {"__all__": {"public_title"}}})
     current = dump_editable_settings(procedure, {})
     _raise_field_errors_with_path_prefix(pointer, _iter_errors_for_unknown_settings(current, given))
+    _raise_field_errors_with_path_prefix(pointer, _iter_errors_for_wrong_units(procedure, values))
     if values.title:
         data["title"] = given["title"]["name"]
     update_rules_of_selection(data, current, given)
@@ -94,6 +97,12 @@ def merge_organisation_details(current: Values, values: ProcedureValues) -> dict
 
 def _raise_field_errors_with_path_prefix(pointer: str, errors: Iterator[tuple[str, Refused]]) -> None:
     raise_combined_request_errors(error.attach_to_field(pointer + field) for field, error in errors)
+
+
+def _iter_errors_for_wrong_units(procedure: Procedure, values: ProcedureValues) -> Iterator[tuple[str, Refused]]:
+    for rule in (rule for rule in procedure.rules if rule.code in values.rules):
+        if not fits_unit(values.rules[rule.code].value, find_unit_in_titles(*rule.title.text_by_language.values())):
+            yield f"/rules/{rule.code}/value", UnitDoesNotFit()
 
 
 def _iter_errors_for_unknown_settings(current: Values, given: Values) -> Iterator[tuple[str, Refused]]:

@@ -7,6 +7,7 @@ import re
 from datetime import datetime
 from decimal import Decimal
 from fractions import Fraction
+from functools import partial
 from typing import Annotated, Literal, Self
 
 from pydantic import (
@@ -16,32 +17,34 @@ from pydantic import (
     PlainSerializer,
     StringConstraints,
     TypeAdapter,
+    ValidatorFunctionWrapHandler,
+    WrapValidator,
     model_validator,
 )
 
 from services.intake.regulations.act.values.refusals import (
     AmbiguousMultiple,
     CallNeedsBothTimes,
+    CallNeedsClosingHour,
     InvalidMultiple,
     InvalidParagraph,
     InvalidQuorum,
 )
 from shared.calendar.term import Term
 from shared.identity.number import parse_bin
+from shared.procedure.amounts import AMBIGUOUS_MULTIPLIER_PATTERN
 from shared.procedure.basics import MONTH_DAY_PATTERN, PARAGRAPH_REFERENCE_PATTERN, Code
 from shared.procedure.body import QUORUM_FRACTION_PATTERN
 from shared.procedure.calls import Call, LocalDateTime
 from shared.procedure.form_fields import RuleName
 from shared.procedure.rules import MAX_RULES
+from shared.texts.amounts import InvalidAmount, Unit, WrongUnit, build_field_error, fits_unit, read_quantity, with_unit
 from shared.texts.paragraphs import parse_article_reference
 from shared.texts.pasted import normalize_pasted_text
-from shared.web.commands import PARSE_TENGE, STORABLE_TEXT_PATTERN, Command, PlausibleDate
+from shared.web.commands import PARSE_TENGE, STORABLE_TEXT_PATTERN, Command, PlausibleDate, build_count_validator
 from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
 MAX_ENTRIES_PER_FIELD = 100
-_MCI_UNIT_PATTERN = re.compile(r"(мрп|аек|mci)$", re.IGNORECASE)
-_NUMBER_PATTERN = re.compile(r"-?[0-9]*\.?[0-9]+")
-_AMBIGUOUS_MCI_AMOUNT_PATTERN = re.compile(r"[1-9][0-9]*\.[0-9]{2}0")
 _PARAGRAPH_REFERENCE_PATTERN = re.compile(
     r"(?:(?:annex|прил\w*\.?) ?(?P<annex>\d+),? ?|(?P<qosymsha>\d+)-қосымша,? ?)?"
     r"(?:§|п\.?|пункт)? ?(?P<number>\d[\d.-]*?)\.?(?:-тармақ)?",
@@ -54,19 +57,30 @@ def format_plain_number(number: Decimal) -> str:
     return f"{number.normalize():f}"
 
 
-def _normalize_amount_in_monthly_calculation_indices(value: object) -> object:
-    """Normalise a typed number of monthly calculation indices (MCI), the unit in which acts state amounts.
-
-    The text may have a decimal comma, spaces between thousands, and the unit's name at the end.
-    """
+def _read_number(value: object, validate: ValidatorFunctionWrapHandler) -> Decimal:
+    """Keep the unit with which the number was typed. `1,500` is ambiguous, but `1,875` is a usual multiple."""
     if not isinstance(value, str):
-        return value
-    text = _MCI_UNIT_PATTERN.sub("", normalize_pasted_text(value)).replace(" ", "").replace(",", ".")
-    if not _NUMBER_PATTERN.fullmatch(text):
-        raise InvalidMultiple
-    if _AMBIGUOUS_MCI_AMOUNT_PATTERN.fullmatch(text):
+        return with_unit(validate(value), None)
+    try:
+        quantity = read_quantity(value)
+    except InvalidAmount:
+        raise InvalidMultiple from None
+    if AMBIGUOUS_MULTIPLIER_PATTERN.fullmatch(str(quantity)):
         raise AmbiguousMultiple
-    return text
+    return with_unit(validate(quantity), quantity.unit)
+
+
+def _require_unit(unit: Unit, number: Decimal) -> Decimal:
+    if not fits_unit(number, unit):
+        raise build_field_error(WrongUnit())
+    return number
+
+
+def _require_time_of_day(value: object) -> object:
+    """Pydantic reads a day alone as its first moment, which would take the last day from the applicants."""
+    if isinstance(value, str) and ":" not in value:
+        raise CallNeedsClosingHour
+    return value
 
 
 def _parse_paragraph_reference(text: str) -> str:
@@ -90,7 +104,8 @@ _PLAIN_NUMBER_SERIALIZER = PlainSerializer(format_plain_number, return_type=str)
 CalculationIndexMultiple = Annotated[
     Decimal,
     Field(gt=0, lt=10**7, decimal_places=3, examples=["20"]),
-    BeforeValidator(_normalize_amount_in_monthly_calculation_indices),
+    WrapValidator(_read_number),
+    AfterValidator(partial(_require_unit, "mci")),
     _PLAIN_NUMBER_SERIALIZER,
 ]
 Tenge = Annotated[
@@ -147,7 +162,7 @@ class BenefitValue(AmountValue):
     valid: Term | None = None
     up_to: bool = False
     every: Literal["month", "quarter", "half-year"] | None = None
-    times: int | None = Field(None, ge=1, le=60)
+    times: Annotated[int, Field(ge=1, le=60), build_count_validator("items")] | None = None
     family: bool = False
     within: Term | None = None
     day: str | None = Field(None, pattern=MONTH_DAY_PATTERN, max_length=5)
@@ -159,7 +174,7 @@ class RuleValue(SourcedValue):
     value: Annotated[
         Decimal,
         Field(ge=0, lt=10**12, decimal_places=6, examples=["1.5"]),
-        BeforeValidator(_normalize_amount_in_monthly_calculation_indices),
+        WrapValidator(_read_number),
         _PLAIN_NUMBER_SERIALIZER,
     ]
 
@@ -174,7 +189,7 @@ class CriterionValue(Command):
     """A criterion for which experts or a commission's members give from 0 to `most` points. A new one needs both fields."""
 
     title: ValueTitle | None = None
-    most: int | None = Field(None, ge=1, le=100)
+    most: Annotated[int, Field(ge=1, le=100), build_count_validator("points")] | None = None
 
 
 class PassMarkValue(SourcedValue):
@@ -183,7 +198,8 @@ class PassMarkValue(SourcedValue):
     value: Annotated[
         Decimal,
         Field(ge=0, lt=10**4, decimal_places=1, examples=["12.5"]),
-        BeforeValidator(_normalize_amount_in_monthly_calculation_indices),
+        WrapValidator(_read_number),
+        AfterValidator(partial(_require_unit, "points")),
         _PLAIN_NUMBER_SERIALIZER,
     ]
 
@@ -196,10 +212,18 @@ class QuorumValue(SourcedValue):
 
     @property
     def fraction(self) -> Fraction:
-        text = normalize_pasted_text(self.share).replace(" ", "").replace(",", ".")
-        if not (QUORUM_FRACTION_PATTERN.fullmatch(text) or re.fullmatch(r"0\.[0-9]+", text)):
+        text = normalize_pasted_text(self.share).replace(" ", "")
+        if QUORUM_FRACTION_PATTERN.fullmatch(text):
+            return Fraction(text)
+        try:
+            share = read_quantity(self.share)
+        except InvalidAmount:
+            raise InvalidQuorum from None
+        if share.unit == "percent" and share > 0:
+            return Fraction(share) / 100
+        if share.unit or not 0 <= share < 1:  # A whole number may count the members.
             raise InvalidQuorum
-        return Fraction(text)
+        return Fraction(share)
 
     @model_validator(mode="after")
     def check_share_is_possible(self) -> Self:
@@ -216,7 +240,7 @@ class FirstCallValue(Command):
     """A call for applications. The times are local to the act's zone, and `tenge` is the money that the winners share."""
 
     opens: CallTime
-    closes: CallTime
+    closes: Annotated[CallTime, BeforeValidator(_require_time_of_day)]
     tenge: Tenge | None = None
 
     @model_validator(mode="before")
@@ -230,8 +254,8 @@ class FirstCallValue(Command):
 class IncomeThresholdValue(SourcedValue):
     """The highest income per person, as a percentage of the subsistence minimum, averaged over `months`."""
 
-    percent: int | None = Field(None, ge=1, le=1000)
-    months: int | None = Field(None, ge=1, le=12)
+    percent: Annotated[int, Field(ge=1, le=1000), build_count_validator("percent")] | None = None
+    months: Annotated[int, Field(ge=1, le=12), build_count_validator("months")] | None = None
 
 
 class TimeLimitValue(SourcedValue):

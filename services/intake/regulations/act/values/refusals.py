@@ -144,6 +144,12 @@ class CallNeedsBothTimes(Refused, ValueError):
     status = 422
 
 
+class CallNeedsClosingHour(Refused, ValueError):
+    """A call closes on a day without a time."""
+
+    status = 422
+
+
 class CallOpensBeforeAct(Refused):
     """The call would open before its act is in force."""
 
