@@ -96,6 +96,91 @@ def test_usual_spellings_give_the_same_row(read, heading: str, values: list[str]
         assert read(change_cell(heading, value)) == [EXPECTED], value
 
 
+@pytest.mark.parametrize(
+    "decision",
+    [
+        "№3, 20.03.2026",
+        "№ 3 от 20.03.26",
+        "Протокол №3 от 20 марта 2026 г.",
+        "20.03.2026 №3",
+        "от 20.03.2026г. № 3",
+        "20.03.2026ж., №3 шешім",
+        "2026 жылғы 20 наурыздағы №3",
+        "№3/20.03.2026",
+        "3 (20.03.2026)",
+    ],
+)
+def test_decision_has_its_number_and_day_in_either_order(read, decision: str) -> None:
+    assert read(change_cell("Дата решения", decision)) == [EXPECTED | {"decision_number": "3"}]
+
+
+@pytest.mark.parametrize(
+    ("first", "last", "periods"),
+    [
+        (
+            "2026-01",
+            "2026-12",
+            [
+                "январь-декабрь 2026",
+                "01.01.26-31.12.26",
+                "01.01.2026ж.-31.12.2026ж.",
+                "01.01-31.12.2026",
+                "2026-01-01 - 2026-12-31",
+                "с 01.01.2026г. до 31.12.2026г.",
+                "с января по декабрь 2026 года",
+                "2026 жылғы қаңтар-желтоқсан айлары",
+                "2026 ж. қаңтардан желтоқсанға дейін",
+                "01.01.2026 ж. бастап 31.12.2026 ж. дейін",
+                "01.01.2026-дан 31.12.2026-ға дейін",
+                "1-4 кв. 2026",
+            ],
+        ),
+        (
+            "2026-10",
+            "2026-12",
+            [
+                "4 квартал 2026",
+                "IV кв. 2026 г.",
+                "за 4-й квартал",
+                "четвёртый квартал 2026 года",
+                "2026 ж. 4-тоқсан",
+                "2026 жылдың ІV тоқсаны",
+                "4-ші тоқсан 2026",
+                "төртінші тоқсан",
+                "Q4 2026",
+                "қазан-желтоқсан",
+            ],
+        ),
+        ("2026-07", "2026-12", ["2 полугодие 2026", "2026 ж. II жартыжылдық"]),
+        ("2026-09", "2027-05", ["сентябрь–май", "01.09.2026-31.05.2027"]),
+    ],
+)
+def test_period_gives_the_year_of_the_last_paid_month_after_new_year(
+    read, catalogue: Catalogue, first: str, last: str, periods: list[str]
+) -> None:
+    january = catalogue._replace(today=date(2027, 1, 3))
+    for period in periods:
+        rows = read(f"{HEADINGS};Период\n{ROW.replace('11.2026', 'ноябрь')};{period}", catalogue=january)
+        assert rows == [EXPECTED | {"first_month": f"{first}-01", "last_month": f"{last}-01"}], period
+
+
+def test_month_that_two_years_fit_is_a_problem(read, catalogue: Catalogue) -> None:
+    april = catalogue._replace(today=date(2027, 4, 3))
+    assert read(change_cell("Выплачено по", "ноябрь"), catalogue=april) == [EXPECTED]
+    assert read(change_cell("Выплачено по", "март"), catalogue=april) == [("F2", "cell-is-not-month")]
+
+
+@pytest.mark.parametrize("heading", ["Перечислено (дата)", "Перечислено", "Төленді"])
+def test_column_of_days_is_not_guessed_to_hold_sums(read, heading: str) -> None:
+    [row] = read(f"ИИН;ФИО;Вид помощи;Дата решения;Сумма;{heading}\n{IIN};Ким Ян;low-income;20.03.2026;9000;27.03.2026")
+    assert row["paid_on"] == "2026-03-27"
+
+
+def test_sheet_with_a_column_for_each_month_is_asked_for_the_last_paid_one(read) -> None:
+    table = f"ЖСН;Аты-жөні;Шешім күні;Сомасы;Төленгені қаңтар;Төленгені ақпан\n{IIN};Ким Ян;14.01.2026;4325;4325;4325"
+    assert read(table) == [("paid-through", "column-not-matched"), ("benefit", "value-not-chosen")]
+
+
 def test_untidy_workbook_gives_the_same_rows(read) -> None:
     book = Workbook()
     sheet, other = book.worksheets[0], make_valid_iin_or_bin("77110140021")
@@ -134,6 +219,14 @@ def test_untidy_workbook_gives_the_same_rows(read) -> None:
         ),
         ("Дата;Сумма;Документ\nиюнь 2026;500;Всего за июнь", ("B2", "total-or-record")),
         (f"{HEADINGS.replace(' по', ' до', 2).replace('Вид до', 'Вид по')}\n{ROW}", ("F2", "paid-month-unclear")),
+        *(
+            (f"{HEADINGS};Период\n{ROW};{v}", ("G2", "cell-is-not-month"))
+            for v in ("с марта до декабря", "5 квартал", "3 полугодие", "4-1 квартал", "желтоқсан", "2026")
+        ),
+        *(
+            (change_cell("Дата решения", v), ("D2", "no-day"))
+            for v in ("№3, №4, 20.03.2026", "20.03.2026, 21.03.2026")
+        ),
         (change_cell("Сумма", "17.300"), ("E2", "not-an-amount")),
         (change_cell("Дата решения", "03/04/2026"), ("D2", "day-and-month-unclear")),
         (change_cell("ИИН", ""), ("A2", "empty-cell")),
@@ -155,6 +248,7 @@ def test_what_is_ambiguous_is_a_problem(read, table: str, problem: tuple[str, st
     [
         (f"{HEADINGS};Статус\n{ROW};отказ", True),
         (f"{HEADINGS};Дата смерти\n{ROW};01.10.2026", True),
+        (change_cell("Дата решения", "20.03.2026 отменено"), True),
         (f"{HEADINGS}\nВыбывшие\n{ROW}", True),
         (f"Выбывшие\n{HEADINGS}\n{ROW}", True),
         (f"{HEADINGS};Умер;Дата смерти\n{ROW};нет;-", False),

@@ -87,12 +87,40 @@ def guess_columns(row: TableRow) -> dict[int, ColumnDefinition]:
     return dict(sorted((guessed | listed).items()))
 
 
-def match_columns(row: TableRow, chosen: Mapping[str, str], width: int) -> dict[int, ColumnDefinition]:
+def match_columns(
+    row: TableRow, below: Sequence[TableRow], chosen: Mapping[str, str], width: int
+) -> dict[int, ColumnDefinition]:
     """Apply the user's choices, which are keyed by letter or heading, to the guesses."""
     by_code = {column.code: column for column in load_table_definition().columns}
     own = {at: code for key, code in chosen.items() for at in find_positions(row, key, width)}
-    kept = {at: one for at, one in guess_columns(row).items() if at not in own and one.code not in own.values()}
+    kept = {at: one for at, one in guess_columns(row).items() if at not in own}
+    for at in _find_days_among_sums(row, below, kept):
+        if kept.pop(at).code == "paid" and by_code["paid-on"] not in kept.values():
+            kept[at] = by_code["paid-on"]
+    monthly = [at for at in find_monthly_columns(row) if at in kept and kept[at].code in SUM_COLUMNS]
+    if len(monthly) > 1:  # None of them is the row's sum, or all that was paid.
+        kept = {at: one for at, one in kept.items() if at not in monthly}
+    kept = {at: one for at, one in kept.items() if one.code not in own.values()}
     return dict(sorted((kept | {at: by_code[code] for at, code in own.items() if code in by_code}).items()))
+
+
+def _find_days_among_sums(
+    row: TableRow, below: Sequence[TableRow], guessed: Mapping[int, ColumnDefinition]
+) -> list[int]:
+    """Return the columns whose heading only resembles that of a sum, and whose first cells are mostly days."""
+    found = []
+    for at in (at for at, column in guessed.items() if column.code in SUM_COLUMNS):
+        filled = [one.cells[at] for one in below if re.search("[0-9]", get_cell_text(one, at))]
+        is_listed = load_table_definition().find_column(get_cell_text(row, at))
+        if not is_listed and 2 * sum(map(cells.is_day, filled)) > len(filled):
+            found.append(at)
+    return found
+
+
+def find_monthly_columns(row: TableRow) -> list[int]:
+    """Return the columns whose headings name months, if they name several."""
+    months = {at: one for at in range(len(row.cells)) if (one := cells.find_month_in_heading(get_cell_text(row, at)))}
+    return list(months) if len(set(months.values())) > 1 else []
 
 
 def find_positions(row: TableRow, letter_or_heading: str, width: int) -> list[int]:

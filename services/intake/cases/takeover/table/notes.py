@@ -229,7 +229,8 @@ class SheetNotes:
             if column := row.headings.columns.get(position):
                 denies_payment = read.is_one_time and cells.says_nothing_was_paid(written)
                 is_alarming_status = column.code == "step" and (denies_payment or cells.mentions_end(written))
-                is_alarming = is_alarming_status or column.code == "paid-on"
+                is_alarming_decision = column.code == "decided-on" and cells.mentions_end(written)
+                is_alarming = is_alarming_status or is_alarming_decision or column.code == "paid-on"
             else:
                 is_empty = is_placeholder_for_no_value(written) or cells.says_nothing_was_paid(written)
                 is_readable = not isinstance(cell, UnreadableCell)

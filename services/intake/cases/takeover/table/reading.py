@@ -77,6 +77,7 @@ class _OfficeTableReader(TableChecker[ReadRow]):
         super().__init__(headings.load_table_definition(), self._read_row, progress)
         self.matcher, self.max_rows, self.found, self.records = matcher, max_rows, ReadTable(), 0
         self._headings: headings.MatchedHeadings | None = None
+        self._has_monthly_columns = False
         self._merged_notes: dict[tuple[int, int], int] = {}
         self._running_notes: dict[int, tuple[int, CellValue | UnreadableCell]] = {}
         self._merged_by_row: dict[int, list[int]] = {}
@@ -186,10 +187,11 @@ class _OfficeTableReader(TableChecker[ReadRow]):
         """Return the positions of the columns that the user chose not to read."""
         width = max(len(row.cells) for row in (header, *below))
         self._used_keys |= {key for key in chosen if headings.find_positions(header, key, width)}
-        columns = headings.match_columns(header, chosen, width)
+        records = [row for row in below if not row.contains_only_column_numbers]
+        columns = headings.match_columns(header, records, chosen, width)
+        self._has_monthly_columns = bool(headings.find_monthly_columns(header))
         self._headings, self._missing = headings.MatchedHeadings(self.table, header, columns), set()
         confirmed = {at for key in chosen for at in headings.find_positions(header, key, width)}
-        records = [row for row in below if not row.contains_only_column_numbers]
         for at in range(width):
             example = next(filter(None, (headings.get_cell_text(row, at) for row in records)), "")
             if (heading := headings.get_cell_text(header, at)) or example:
@@ -233,7 +235,7 @@ class _OfficeTableReader(TableChecker[ReadRow]):
         self._notes.begin_record()
         has_settlement = "settlement" in sheet.defaults or row.cells.keys() & {"settlement", "rural-district"}
         place = self._notes.find_place("" if has_settlement else quote_cell(row.cells.get("address")))
-        record = RecordReader(row, self.matcher, sheet.defaults, place)
+        record = RecordReader(row, self.matcher, sheet.defaults, place, self._has_monthly_columns)
         for position in self._merged_by_row.get(row.row.number, ())[:1]:
             row.add_error_at(position, MergedCells())
         read = record.read()

@@ -22,7 +22,6 @@ from shared.tables.rows import TableRowReader
 from shared.tables.sheets import UnreadableCell, is_blank
 
 _UNTIL_PATTERN = re.compile(r"(?!.*(включ|inclu)).*\b(до|until|up to)\b", re.IGNORECASE)
-_NUMBER_AND_DAY_PATTERN = re.compile(r"\D*?(?:([^\s№]*[0-9][^\s,]*),? )?от (.+)")
 _COLUMNS_THAT_CONTRADICT_KIND = {"case": ("decided-on", "paid", "paid-on"), "spending": ("iin",)}
 _COLUMNS_THAT_A_GRANT_IGNORES = ("step", "reached-on", "reference")
 
@@ -38,6 +37,7 @@ class RecordReader:
     matcher: ValueMatcher
     defaults: dict[ChoiceField, str]
     place: str
+    has_monthly_columns: bool
     unused_cells: dict[int, CellValue | UnreadableCell] = field(default_factory=dict)
     missing: list[tuple[str, Refused]] = field(default_factory=list)
     codes: dict[ChoiceField, str] = field(default_factory=dict)
@@ -108,10 +108,10 @@ class RecordReader:
         if isinstance(paid_on, str) and not (re.search("[0-9]", paid_on) or is_placeholder_for_no_value(paid_on)):
             self.unused_cells[self.row.headings.get_column_position("paid-on")] = self.row.cells.pop("paid-on")
         decision = self.row.cells.get("decided-on")
-        if both := isinstance(decision, str) and _NUMBER_AND_DAY_PATTERN.fullmatch(decision[:200].strip()):
-            self.values["decision-number"], self.row.cells["decided-on"] = both.groups()
-            if words := both.string[: both.start(1 if both[1] else 2)].removesuffix("от ").strip("№ "):
-                self.unused_cells[self.row.headings.get_column_position("decided-on")] = words
+        if isinstance(decision, str) and (parts := cells.split_decision(decision)):
+            self.values["decision-number"], self.row.cells["decided-on"] = parts.number, parts.day
+            if parts.words:
+                self.unused_cells[self.row.headings.get_column_position("decided-on")] = parts.words
         self.values |= self.row.read_values([column for column in self.row.headings.columns.values() if column.reads])
         if "further-paid" in self.values:
             self._add_further_payments()
@@ -174,7 +174,8 @@ class RecordReader:
         ]
         if "paid-through" in values or any(one.is_recurring for one in benefits):
             return "benefit"
-        if not benefits and any(map(self._has_column, MONTH_COLUMNS)):
+        has_months = any(map(self._has_column, MONTH_COLUMNS)) or self.has_monthly_columns
+        if not benefits and has_months:
             return "benefit"
         may_be_contract = any(service.has_contracts for service in services) and not self._has_column("benefit")
         return "contract" if may_be_contract and any(map(self._has_column, ("paid", "title"))) else "help"
@@ -226,24 +227,30 @@ class RecordReader:
         }
 
     def _read_benefit(self) -> dict[str, object]:
-        decision, (first, last) = self._read_decision(), self.values.get("period") or (None, None)
-        months = {
-            "first-month": self.values.get("first-month") or first,
-            "last-month": self.values.get("last-month") or last,
-            "paid-through": self._read_last_paid_month(),
-        }
-        if self.values.get("paid-on") and not (months["paid-through"] or self._has_error("paid-through")):
+        decision = self._read_decision()
+        paid = self._read_last_paid_month()
+        if self.values.get("paid-on") and not (paid or self._has_error("paid-through")):
             self.row.add_error("paid-through", refusals.PaidMonthUnclear())
         fields = decision | {
             "benefit": self._require_code("benefit"),
             "sum": self._require("sum"),
             "paid_through": None,
         }
-        for code, month in months.items():
-            if month and isinstance(decided_on := decision["decided_on"], date):
-                resolve = partial(cells.resolve_month, month, decided_on, self.matcher.catalogue.today)
-                fields[code.replace("-", "_")] = self._try(code if self._has_column(code) else "period", resolve)
-        return fields
+        decided_on = decision["decided_on"]
+        return fields | self._resolve_months(decided_on, paid) if isinstance(decided_on, date) else fields
+
+    def _resolve_months(self, decided_on: date, paid: cells.Month | None) -> dict[str, date | None]:
+        """A month without a year takes it from the months before it and from the decision."""
+
+        def resolve(code: str, found: cells.Month | None, how: Callable[..., date], *known: date | None) -> date | None:
+            column = code if self._has_column(code) else "period"
+            return self._try(column, partial(how, found, decided_on, *known)) if found else None
+
+        start, end = self.values.get("period") or (None, None)
+        first = resolve("first-month", self.values.get("first-month") or start, cells.resolve_first_month)
+        last = resolve("last-month", self.values.get("last-month") or end, cells.resolve_last_month, first)
+        through = resolve("paid-through", paid, cells.resolve_paid_month, first, last, self.matcher.catalogue.today)
+        return {"first_month": first, "last_month": last, "paid_through": through}
 
     def _read_last_paid_month(self) -> cells.Month | None:
         if not self._has_column("paid-through"):

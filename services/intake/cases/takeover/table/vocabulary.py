@@ -24,6 +24,7 @@ class TakeoverVocabulary(RegulationModel):
     columns: tuple[ColumnDefinition, ...]
     kinds: dict[str, KindOfRow]
     months: tuple[str, ...]
+    ordinals: tuple[str, ...]
     filler_words: tuple[str, ...]
 
 
