@@ -19,5 +19,9 @@ due: {kk: "Мерзімі: {due}.", ru: "Срок: {due}.", en: "Due: {due}."}
 overdue: {kk: Мерзімі өтті., ru: Просрочено., en: Overdue.}
 objected: {kk: Өтініш берушіден қарсылық түсті., ru: От заявителя поступило возражение., en: The applicant has objected.}
 waived: {kk: Өтініш беруші тыңдаусыз шешуді сұрады., ru: Заявитель попросил решить без заслушивания., en: The applicant waived the hearing.}
+reviews:
+  kk: "Қайта қаралатын көмек: {count}. Ең жақын мерзімі: {due}."
+  ru: "Помощь на пересмотр: {count}. Ближайший срок: {due}."
+  en: "Benefits to review: {count}. Earliest deadline: {due}."
 others: {kk: "Тағы: {count}.", ru: "И ещё: {count}.", en: "Others: {count}."}
 all_work: {kk: "Барлық жұмысыңыз: {at}", ru: "Вся ваша работа: {at}", en: "All your tasks: {at}"}

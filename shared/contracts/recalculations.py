@@ -8,12 +8,13 @@ from pydantic import Field
 
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
-from shared.contracts.common import CaseFact, Instant
+from shared.contracts.common import CaseFact, Instant, PublicFact
 from shared.contracts.hearing import ObjectionAnswer
 from shared.contracts.intake import Relative
 from shared.contracts.money import BenefitEvent
 from shared.contracts.personal import PaperCodes, Personal
 from shared.contracts.sensitive import Sensitive, SensitiveModel
+from shared.identity.roles import Role
 
 
 class BenefitRecalculated(BenefitEvent):
@@ -42,6 +43,18 @@ class BenefitRecalculated(BenefitEvent):
     explains_complaint: bool = False
     codes: PaperCodes = Field(default_factory=dict)
     owed_in_all: Annotated[str | None, Sensitive(None)] = None
+
+
+class BenefitReviewChanged(PublicFact):
+    """A benefit or a refusal has come to need a review by `due`. If `due` is null, the review has ended.
+
+    The event's `subject` is `benefit-review:` followed by the application's id. It is no part of the case's history.
+    The review is the task of the officials with this `role` at this `office`.
+    """
+
+    office: str
+    role: Role
+    due: Instant | None
 
 
 class ReductionIntended(CaseFact, SensitiveModel):

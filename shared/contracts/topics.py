@@ -136,6 +136,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         money.StandingChanged,
         recalculations.BenefitRecalculated,
         recalculations.ReductionIntended,
+        recalculations.BenefitReviewChanged,
         money.RepaymentCancelled,
         money.PaymentWithheld,
         money.DebtWrittenOff,

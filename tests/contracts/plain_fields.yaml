@@ -29,6 +29,9 @@ An import's provider and file digest, the codes of passed steps, and the keyed d
   ImportChanged.digest ImportSummary.digest ProviderSecret.provider SpendingTakenOver.edition SpendingTakenOver.procedure
   Takeover.digest Takeover.passed Takeover.reached RowKey.KeyTaken.content RowKey.KeyTaken.key RowKey.KeyTakenAgain.content
 
+The office that reviews a benefit: >
+  BenefitReviewChanged.office
+
 The provider of an erased person's totals, which name no person or case: >
   GrantedSumsKept.provider KeptTotals.TotalsKept.provider
 

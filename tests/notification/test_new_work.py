@@ -7,12 +7,14 @@ import pytest
 from services.notification.mail.deliver import send_pending_mail
 from services.notification.new_work import mails, projections
 from services.notification.new_work.projections import EMAIL_RECIPIENTS_PROJECTION
+from services.notification.new_work.reviews import OPEN_REVIEWS_PROJECTION
 from services.notification.new_work.rules import load_new_tasks_email_settings
 from services.notification.notice.handlers import notify_applicant
 from services.notification.queues.sweep import escalate_overdue_actions
 from services.notification.settings import MailSettings
 from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.contracts.intake import Absence, AbsencesRecorded, ExecutorAssigned
+from shared.contracts.recalculations import BenefitReviewChanged
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
@@ -42,7 +44,8 @@ async def run_mail_round(harness, smtp):
     async def run(after=timedelta()):
         await harness.wait_until_idle()
         await advance_watermarks(harness.store, datetime.now(UTC) + ONE_DAY * 3)
-        await rebuild_read_model(Projector(EMAIL_RECIPIENTS_PROJECTION, harness.store, harness.vault))
+        for projection in (EMAIL_RECIPIENTS_PROJECTION, OPEN_REVIEWS_PROJECTION):
+            await rebuild_read_model(Projector(projection, harness.store, harness.vault))
         settings, seen = MailSettings(host="127.0.0.1", port=smtp.port), len(smtp.accepted)
         await send_pending_mail(harness.node, settings, (mails.iter_pending_mail,), datetime.now(UTC) + after)
         return [(mail["To"], mail["Subject"]) for mail in smtp.accepted[seen:]]
@@ -78,6 +81,20 @@ async def test_official_is_emailed_once_a_day_about_tasks_since_the_last_email(
     assert await run_mail_round() == []
     assert await run_mail_round(ONE_DAY) == [("executor@example.kz", "Вас ждёт новая работа: 2")]
     assert await run_mail_round(ONE_DAY * 2) == []
+
+
+async def test_official_who_decides_is_emailed_about_open_reviews(story, add_official, run_mail_round, smtp):
+    await add_official(ERLAN, "executor")
+    await add_official(DANA, "head", "en")
+    changes = (("a", 1, utc(12, 10, 12)), ("b", 1, utc(12, 9, 12)), ("c", 1, utc(12, 2, 12)), ("c", 2, None))
+    for case, version, due in changes:
+        changed = BenefitReviewChanged(happened_at=utc(11, 25, 5), office=PROVIDER, role="head", due=due)
+        await story.deliver(
+            story._build_row("commission", f"benefit-review:{case}", version, changed, await story.keys())
+        )
+    assert await run_mail_round() == [("head@example.kz", "New tasks are waiting for you: 2")]
+    assert smtp.accepted[0].get_content().strip() == "Benefits to review: 2. Earliest deadline: 9 December 2019, 18:00."
+    assert await run_mail_round(ONE_DAY) == []
 
 
 async def test_task_that_arrives_at_night_is_emailed_in_the_morning(story, add_official, run_mail_round):

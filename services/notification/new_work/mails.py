@@ -14,6 +14,7 @@ from services.notification.mail import contact
 from services.notification.mail.pending import PendingMail
 from services.notification.mail.smtp import compose_email
 from services.notification.new_work.projections import NewTasksEmailRecipient, fetch_officials_with_new_tasks
+from services.notification.new_work.reviews import fetch_deadlines_of_new_reviews
 from services.notification.new_work.rules import load_new_tasks_email_settings
 from services.notification.queues.access import (
     build_deputy_task_filter,
@@ -25,7 +26,7 @@ from services.notification.queues.sweep import have_other_services_events_arrive
 from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
 from shared.calendar.reason import format_day
-from shared.calendar.today import date_in_default_zone
+from shared.calendar.today import DEFAULT_TIME_ZONE, date_in_default_zone
 from shared.case.people.parties import load_ids_that_make_official_a_party
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
@@ -74,16 +75,18 @@ async def compose_new_tasks_email(
     account_contact = await contact.load_account_contact(work, recipient.account)
     if account_contact is None or not account_contact.email.text:
         return None
-    if not (rows := await _fetch_new_tasks(work, recipient, until)):
+    rows = await _fetch_new_tasks(work, recipient, until)
+    reviews = await fetch_deadlines_of_new_reviews(work.store, recipient.grants, recipient.since, until)
+    if not (rows or reviews):
         raise EventDependencyMissing(str(recipient.account))
     tasks = await build_task_responses(work, rows[: load_new_tasks_email_settings().named], account_contact.language)
-    title = load_new_tasks_email_settings().title.render(account_contact.language, {"count": len(rows)})
+    title = load_new_tasks_email_settings().title.render(account_contact.language, {"count": len(rows) + len(reviews)})
     return compose_email(
         settings,
         letter_id,
         account_contact.email.text,
         title,
-        _build_email_body(tasks, len(rows), account_contact.language),
+        _build_email_body(tasks, len(rows), reviews, account_contact.language),
         account_contact.language,
     )
 
@@ -112,7 +115,9 @@ async def _fetch_new_tasks(work: UnitOfWork, recipient: NewTasksEmailRecipient, 
     return [by_sort_key[key] for key in sorted(by_sort_key)]
 
 
-def _build_email_body(tasks: list[WorkQueueTaskResponse], count: int, language: Language) -> str:
+def _build_email_body(
+    tasks: list[WorkQueueTaskResponse], count: int, reviews: list[datetime], language: Language
+) -> str:
     base_url = get_public_base_url()
     parts = [
         _format_task(task, language) + (f"\n{base_url}/cases/{task.application}" if base_url else "") for task in tasks
@@ -122,15 +127,23 @@ def _build_email_body(tasks: list[WorkQueueTaskResponse], count: int, language: 
         if count > len(tasks)
         else []
     )
+    if reviews:
+        earliest = _format_deadline(min(reviews).astimezone(DEFAULT_TIME_ZONE), language)
+        line = load_new_tasks_email_settings().reviews.render(language, {"count": len(reviews), "due": earliest})
+        parts.append(f"{line}\n{base_url}/benefit-reviews" if base_url else line)
     parts += [load_new_tasks_email_settings().all_work.render(language, {"at": f"{base_url}/"})] if base_url else []
     return "\n\n".join(parts) + "\n"
+
+
+def _format_deadline(due: datetime, language: Language) -> str:
+    return f"{format_day(due.date(), language)}, {due:%H:%M}"
 
 
 def _format_task(task: WorkQueueTaskResponse, language: Language) -> str:
     texts, schedule = load_new_tasks_email_settings(), task.refusal_schedule or task.revocation_schedule
     parts = [texts.line.render(language, {"title": task.title, "number": task.number})]
     if task.due and not task.held:
-        parts.append(texts.due.render(language, {"due": f"{format_day(task.due.date(), language)}, {task.due:%H:%M}"}))
+        parts.append(texts.due.render(language, {"due": _format_deadline(task.due, language)}))
     notes = (
         (texts.overdue, task.overdue),
         (texts.objected, schedule and schedule.objections),

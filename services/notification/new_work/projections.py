@@ -36,6 +36,8 @@ SELECT_OFFICIALS_WITH_NEW_TASKS_SQL = """with told as (
         where q.office = held.office and q.role = held.role and held.role = $9 and q.came <= $3::timestamptz - $4::interval
         and d.deputy = told.subject::uuid and d.since <= $7 and d.until > $7
         and d.handed > told.since and d.handed <= $3::timestamptz - $4::interval
+      union all select from views.open_reviews r where r.office = held.office and r.role = held.role
+        and r.came > told.since and r.came <= $3::timestamptz - $4::interval
       union all select from views.queue q where held.role = $8 and q.provider = held.office
         and q.alarmed > told.since and q.alarmed <= $3::timestamptz - $4::interval) new)
   order by subject limit 200"""

@@ -26,6 +26,7 @@ class NewTasksEmailSettings(BaseModel):
     overdue: TrilingualText
     objected: TrilingualText
     waived: TrilingualText
+    reviews: TrilingualText
     others: TrilingualText
     all_work: TrilingualText
 

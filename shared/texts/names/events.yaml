@@ -93,6 +93,7 @@ PaymentWithheld: {kk: "Борыш төлемнен ұсталды", ru: "Дол�
 DebtWrittenOff: {kk: "Борыш есептен шығарылды", ru: "Долг списан", en: "A debt was written off"}
 DebtClaimed: {kk: "Борышты қайтару талап етілді", ru: "Долг предъявлен к возврату", en: "A debt was claimed"}
 RepaymentCancelled: {kk: Қайтару туралы жазбаның күші жойылды, ru: Запись о возврате денег отменена, en: The record of a repayment was cancelled}
+BenefitReviewChanged: {kk: Көмекті қайта қарау басталды не аяқталды, ru: Пересмотр помощи начат или завершён, en: A review of a benefit began or ended}
 BenefitRecalculated: {kk: Көмек мөлшері қайта есептелді, ru: Размер помощи пересчитан, en: The benefit was recalculated}
 ReductionIntended: {kk: Көмекті азайту ниеті хабарланды, ru: Объявлено о намерении уменьшить помощь, en: A reduction of the benefit was announced}
 StandingChanged: {kk: Төлемдер қайта есептелді, ru: Выплаты пересчитаны, en: The payments were recalculated}

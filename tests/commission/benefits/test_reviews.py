@@ -417,6 +417,28 @@ async def test_building_the_list_changes_no_benefit(district: District) -> None:
     assert [problem.subject for problem in problems] == [f"benefit_reviews/{family}"]
 
 
+async def test_review_is_due_ten_working_days_after_it_opens(district: District) -> None:
+    """A further cause and a rebuild leave the deadline alone, and the next review has its own."""
+
+    async def read_deadlines() -> list[str]:
+        await list_causes(district)
+        return [item["due"] for item in (await district.office.get_json(EXECUTOR, "/benefit-reviews"))["items"]]
+
+    family = await grant_family(district)
+    district.office.clock.at = datetime(2016, 6, 1, 5, tzinfo=UTC)
+    await enter_figure(district, "43000.00")
+    assert await read_deadlines() == ["2016-06-15T18:30:00+06:00"]
+    district.office.clock.at += timedelta(days=7)
+    await district.record_circumstance(SPOUSE, "2016-04-15")
+    await subscription.get_review_list(district.office.node).rebuild()
+    shown = await district.office.get_json(HEAD, f"/applications/{family}/benefit-review")
+    assert await read_deadlines() == [shown["due"]] == ["2016-06-15T18:30:00+06:00"]
+    assert await keep(district, family) is None
+    assert await read_deadlines() == []
+    await district.record_circumstance(CHILD, "2016-04-15")
+    assert await read_deadlines() == ["2016-06-22T18:30:00+06:00"]
+
+
 async def test_erasure_ends_the_review(district: District) -> None:
     family = await grant_family(district)
     await enter_figure(district, "43000.00")

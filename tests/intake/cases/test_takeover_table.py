@@ -223,10 +223,7 @@ def test_untidy_workbook_gives_the_same_rows(read) -> None:
             (f"{HEADINGS};Период\n{ROW};{v}", ("G2", "cell-is-not-month"))
             for v in ("с марта до декабря", "5 квартал", "3 полугодие", "4-1 квартал", "желтоқсан", "2026")
         ),
-        *(
-            (change_cell("Дата решения", v), ("D2", "no-day"))
-            for v in ("№3, №4, 20.03.2026", "20.03.2026, 21.03.2026")
-        ),
+        *((change_cell("Дата решения", v), ("D2", "no-day")) for v in ("№3, №4, 20.03.2026", "20.03.2026, 21.03.2026")),
         (change_cell("Сумма", "17.300"), ("E2", "not-an-amount")),
         (change_cell("Дата решения", "03/04/2026"), ("D2", "day-and-month-unclear")),
         (change_cell("ИИН", ""), ("A2", "empty-cell")),

@@ -9,7 +9,7 @@ from fastapi import APIRouter, Depends, Request, Response
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.payee import get_applicant_name
 from services.commission.benefits.entitlement.payer import load_payer
-from services.commission.decisions.review import projections, raises, schemas
+from services.commission.decisions.review import deadlines, projections, raises, schemas
 from services.commission.decisions.review.commands import ApplyCorrectedFigures
 from services.commission.decisions.review.review import load_review, load_review_log
 from services.commission.decisions.review.subscription import get_review_list
@@ -68,8 +68,9 @@ async def get_benefit_review(
     ]
     if causes or closed:
         await log_data_access(request, caller, [application])
+    [due] = await deadlines.load_deadlines(work, [case]) if causes else [None]
     return schemas.BenefitReviewResponse(
-        causes=causes, digest=review.digest, can_be_raised=bool(review.indexations), closed=closed
+        causes=causes, digest=review.digest, can_be_raised=bool(review.indexations), closed=closed, due=due
     )
 
 
@@ -84,7 +85,8 @@ async def list_benefit_reviews(
     work = await begin_unit_of_work_for_reading(request, caller)
     kinds = await projections.query_open_reviews(work.store, _list_offices(caller, *OFFICIAL_ROLES), limit + 1, skip)
     shown = list(kinds)[:limit]
-    cases = await load_case_excerpts(work, shown)
+    excerpts = await load_case_excerpts(work, shown)
+    cases = [excerpts[application] for application in shown]
     await log_data_access(request, caller, shown)
     items = [
         schemas.BenefitReviewListItem(
@@ -93,8 +95,9 @@ async def list_benefit_reviews(
             number=case.registered.number,
             name=get_applicant_name(case) or None,
             kinds=kinds[case.application],
+            due=due,
         )
-        for case in (cases[application] for application in shown)
+        for case, due in zip(cases, await deadlines.load_deadlines(work, cases), strict=True)
     ]
     return Page(items=items, next=encode_cursor(skip + limit) if len(kinds) > limit else None)
 

@@ -11,9 +11,9 @@ from services.commission.benefits.entitlement.indexation import compute_digest_o
 from services.commission.benefits.entitlement.projections import fetch_reviews
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.recipient_list.granting import get_benefit_occasion_date
-from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
 from services.commission.decisions.recalculation.corrected_index import get_day_of_decision
 from services.commission.decisions.review.causes import CauseKind
+from services.commission.decisions.review.deadlines import get_reviewer
 from services.commission.decisions.review.domain import ReviewLog
 from services.commission.decisions.review.left_out import list_months_left_out
 from services.commission.decisions.review.lists import find_benefit_of_list
@@ -83,17 +83,15 @@ async def project_review(work: UnitOfWork, subject: str) -> ReviewRow | None:
     review = await load_review(work, case)
     cancellations = (find_decision_cancelled_event(link.case) for link in (await load_chain(work, case)).links)
     if refusal:
-        office = case.registered.provider
         figures_used = refusal.calculation.figures  # A failed calculation names none.
         figure_days = [figure.day for figure in figures_used] or [date.max]
     else:
-        office = case.get_step_office(case.get_current_step(OFFICIAL_DECISION_STEP_KIND))
         first_day = get_benefit_occasion_date(case) if case.procedure.people else get_day_of_decision(case)
         figure_days = [first_day, *review.facts]
     return ReviewRow(
         subject=subject,
         provider=case.registered.provider,
-        office=office,
+        office=get_reviewer(case)[0],
         number=case.registered.number,
         kinds=sorted({cause.kind for cause in review.causes}),
         can_be_raised=bool(review.indexations),

@@ -31,6 +31,7 @@ class BenefitReviewResponse(BaseModel):
     digest: str = Field(description="Changes with the causes")
     can_be_raised: bool = Field(description="Applying the corrected figures would end the review")
     closed: list[ClosedReviewResponse]
+    due: AwareDatetime | None = Field(None, description="Null without causes, and for a moment after the first")
 
 
 class BenefitReviewListItem(BaseModel):
@@ -39,6 +40,7 @@ class BenefitReviewListItem(BaseModel):
     number: str
     name: str | None
     kinds: list[CauseKind]
+    due: AwareDatetime | None = None
 
 
 class BenefitReviewCount(BaseModel):

@@ -3,14 +3,17 @@
 import asyncio
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
+from functools import partial
+from typing import NamedTuple
 
 from services.commission.benefits.entitlement.indexation import compute_digest_of_figure_files
 from services.commission.benefits.entitlement.projections import REVIEW_TABLES
-from services.commission.decisions.review import projections
+from services.commission.decisions.review import deadlines, projections
 from services.commission.decisions.review.projections import ReviewRow, project_review
+from shared.contracts.recalculations import BenefitReviewChanged
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.commands.chunks import split_into_chunks
-from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.sequential import PAUSE_BETWEEN_BATCHES_SECONDS, CheckpointWatcher, find_newest_position
 from shared.kernel.store.event_store import EventStorePosition
@@ -31,8 +34,16 @@ LOCK_CHECKPOINT_SQL = f"{REVIEW_TABLES.select_checkpoint_sql} and tx = $1 and po
 RELEASE_HOLDS_SQL = "delete from held where reader = $1 and subject = any($2::text[])"
 
 
+class ProjectedPage(NamedTuple):
+    """`changes` are the openings and ends that are not recorded yet, by application."""
+
+    rows: list[ReviewRow]
+    holds: list[EventHoldBackRequest]
+    changes: dict[str, BenefitReviewChanged]
+
+
 class ReviewList:
-    """It writes no event, so building it for the benefits of an earlier release changes none of them."""
+    """It records only when a review opens or ends, outside the case, so building it changes no benefit."""
 
     name = REVIEW_TABLES.name
 
@@ -84,7 +95,7 @@ class ReviewList:
     async def _compare_page(self, after: str, limit: int) -> tuple[set[str], str | None]:
         rows = await self.store.pool.fetch(projections.PAGE_OF_ROWS_SQL, after, limit)
         subjects = [row["subject"] for row in rows]
-        kinds = {row.subject: row.kinds for row in (await self._project(subjects))[0]}
+        kinds = {row.subject: row.kinds for row in (await self._project(subjects)).rows}
         differing = {row["subject"] for row in rows if kinds.get(row["subject"], []) != row["kinds"]}
         return differing, subjects[-1] if len(subjects) == limit else None
 
@@ -107,7 +118,9 @@ class ReviewList:
     async def _replace_rows(self, subjects: Iterable[str], checkpoint: EventStorePosition) -> None:
         """Raises CheckpointMovedByAnotherWorker."""
         for page in split_into_chunks(sorted(subjects)):
-            rows, holds = await self._project(page)
+            rows, holds, changes = await self._project(page)
+            if changes:
+                await self.node.execute_command(partial(deadlines.record_changes, changes=changes), SYSTEM_ACTOR)
             if not (rows or holds or await self.store.pool.fetchval(projections.IS_ANY_STORED_SQL, self.name, page)):
                 continue
             async with self.store.pool.acquire() as connection, connection.transaction():
@@ -118,23 +131,26 @@ class ReviewList:
                 await connection.execute(RELEASE_HOLDS_SQL, self.name, page)
                 await held_events.save_held_back_events(connection, self.name, holds)
 
-    async def _project(self, subjects: Sequence[str]) -> tuple[list[ReviewRow], list[EventHoldBackRequest]]:
+    async def _project(self, subjects: Sequence[str]) -> ProjectedPage:
         """A benefit that fails is held back, so that it does not stop the others."""
         work = UnitOfWork(self.store, self.node.service, self.node.vault, await self.node.read_clock())
-        await work.prefetch_events(subjects)
-        rows: list[ReviewRow | None] = []
-        holds = []
+        await work.prefetch_events([*subjects, *map(deadlines.get_subject_of_review, subjects)])
+        page = ProjectedPage([], [], {})
         for subject in subjects:
             try:
-                rows.append(await project_review(work, subject))
+                row = await project_review(work, subject)
+                if change := await deadlines.find_change_to_record(work, subject, is_open=bool(row and row.kinds)):
+                    page.changes[subject] = change
+                if row:
+                    page.rows.append(row)
             except TRANSIENT_ERRORS:
                 raise
             except Exception as error:
                 last = (await self.store.read_integration_events_for_subjects([subject]))[-1]
                 awaits = error.awaits if isinstance(error, EventDependencyMissing) else ()
                 reason = None if awaits else held_events.describe_error(error)
-                holds.append(EventHoldBackRequest(subject, last.global_position, last.id, awaits, reason))
-        return [row for row in rows if row], holds
+                page.holds.append(EventHoldBackRequest(subject, last.global_position, last.id, awaits, reason))
+        return page
 
 
 def get_review_list(node: ServiceNode) -> ReviewList:
