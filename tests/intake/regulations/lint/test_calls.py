@@ -21,6 +21,11 @@ def test_only_a_call_closing_after_working_hours_is_reported(closes: str, expect
     assert len(list(find_application_periods_closing_late(text))) == expected_count
 
 
+def test_call_that_closes_on_a_day_without_a_time_is_reported() -> None:
+    text = with_changes(SHYMKENT, lambda p: p["calls"]["announced"][0].update(closes="2019-11-15"))
+    assert len(list(find_application_periods_closing_late(text))) == 1
+
+
 def test_built_in_calls_close_within_working_hours() -> None:
     assert [
         fault for text in built_in_procedures().values() for fault in find_application_periods_closing_late(text)
