@@ -15,7 +15,7 @@ people:
   rural-district: {also: [С/о, А/о], hint: &as-settlement {kk: Тізімнен таңдаңыз, ru: Выберите из списка, en: Choose from the list}}
   settlement: {hint: *as-settlement, also: [Нас. пункт]}
   address: {heading_pattern: '(?!.*(банк|bank|электрон|эл[. ]|mail)).*(адрес|мекен.?жай)'}
-  account: {fills_down: true, reads: destination, also: [Шот, Шоты, № счёта, Account], heading_pattern: '.*(\biban\b|\bиик\b|\bжск\b|\bсч[её]т\b)',
+  account: {fills_down: true, reads: destination, also: [Шот, Шоты, № счёта, Account], heading_pattern: '.*(\biban\b|\bиик\b|\bжск\b|\bсч[её]т\b|\bесеп ?шот)',
             hint: {kk: "KZ және 18 таңба немесе «қолма-қол»", ru: "KZ и ещё 18 знаков или «наличными»", en: "KZ and 18 characters more, or “cash”"}}
   phone: {fills_down: true, reads: words, heading_pattern: '.*(телефон|\bтел\b|phone)',
           hint: &optional {kk: Толтырмауға болады, ru: Можно не заполнять, en: May be left empty}}

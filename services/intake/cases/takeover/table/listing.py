@@ -65,7 +65,8 @@ def _describe_row(table: UploadedTable, index: int, outcome: RowOutcome, titles:
         titles[name].get(str(fields.get(key))) for name, key in (subject, ("step", "step"), ("settlement", "unit"))
     )
     options = list_options(is_one_time=read.is_one_time)
-    if read.effect == "paid-only" or (outcome.state == "problem" and outcome.paid and fields["kind"] != "spending"):
+    has_paid = outcome.paid or fields.get("paid_through")  # Another problem may still hide the sum.
+    if read.effect == "paid-only" or (outcome.state == "problem" and has_paid and fields["kind"] != "spending"):
         options.insert(-1, "paid-only")
     return PreviewedRow.model_validate(
         {

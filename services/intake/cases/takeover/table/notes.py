@@ -184,13 +184,27 @@ class SheetNotes:
         return f"{name} (#{read.fields['row']})" if name and is_repeated else name
 
     def _identify_row(self, read: ReadRow, record: RecordReader, *, is_set_aside: bool) -> str:
-        """An answer fits only the row as it was seen. Its IIN or its name finds the row again after a change."""
+        """An answer fits only the row as it was seen. Its IIN or its name finds the row again after a change.
+
+        No answer depends on the period, which is often corrected in the same step. An id that covers it counts too,
+        because the row may have been answered before that column was matched.
+        """
         row = record.row.row
-        texts = [str(cell) for cell in row.cells if cell and not isinstance(cell, UnreadableCell)]
+        texts = {at: str(cell) for at, cell in enumerate(row.cells) if cell and not isinstance(cell, UnreadableCell)}
+        whole = list(texts.values())
+        periods = [at for at, column in record.row.headings.columns.items() if column.code in ("period", "last-month")]
+        without_period = [one for at, one in texts.items() if at not in periods]
+        ids = [
+            self._compute_row_id(read, record, one, is_set_aside=is_set_aside)
+            for one in ([whole] if whole == without_period else [whole, without_period])
+        ]
+        return ids[0] if ids[0] in self._answers and ids[-1] not in self._answers else ids[-1]
+
+    def _compute_row_id(self, read: ReadRow, record: RecordReader, texts: list[str], *, is_set_aside: bool) -> str:
         position = str(record.row.cells.get("position", ""))
         if position in texts and not any(map(str.isalpha, position)):
             texts.remove(position)
-        content = compute_id(texts, self._comments.get(row.number), self._lines_above, is_set_aside)
+        content = compute_id(texts, self._comments.get(record.row.row.number), self._lines_above, is_set_aside)
         self._equal_rows[content] += 1
         parts = (content, self._equal_rows[content]), read.fields.get("number"), read.fields.get("name")
         return ROW_ID_SEPARATOR.join(compute_id(self._name, part) for part in parts if part)
