@@ -747,6 +747,7 @@ class BenefitReviewResponse(TypedDict):
     digest: str
     can_be_raised: bool
     closed: list[ClosedReviewResponse]
+    due: str | None
 
 
 @final
@@ -854,6 +855,7 @@ class BenefitReviewListItem(TypedDict):
     number: str
     name: str | None
     kinds: list[Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on", "refusal-outdated", "refusal-not-calculated", "member-covered-elsewhere", "month-freed", "list-outdated"]]
+    due: str | None
 
 
 @final
@@ -3906,6 +3908,26 @@ class WaitingReversal(TypedDict):
 
 
 @final
+class LeftOutRow(TypedDict):
+    sheet: str
+    row: int
+    name: str
+    text: str
+    paid: str | None
+    due: str | None
+    answers: list[AnsweredText]
+
+
+@final
+class LeftOutOfImport(TypedDict):
+    sheets: list[str]
+    rows: int
+    paid: str
+    due: str
+    items: list[LeftOutRow]
+
+
+@final
 class ImportDetails(TypedDict):
     id: str
     state: Literal["awaiting-approval", "running", "finished", "rejected"]
@@ -3925,6 +3947,7 @@ class ImportDetails(TypedDict):
     pages: int
     items: list[ImportedRow]
     reversals_to_approve: list[WaitingReversal]
+    left_out: LeftOutOfImport | None
 
 
 @final
