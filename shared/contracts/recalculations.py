@@ -14,7 +14,6 @@ from shared.contracts.intake import Relative
 from shared.contracts.money import BenefitEvent
 from shared.contracts.personal import PaperCodes, Personal
 from shared.contracts.sensitive import Sensitive, SensitiveModel
-from shared.identity.roles import Role
 
 
 class BenefitRecalculated(BenefitEvent):
@@ -53,7 +52,7 @@ class BenefitReviewChanged(PublicFact):
     """
 
     office: str
-    role: Role
+    role: str
     due: Instant | None
 
 

@@ -14,6 +14,7 @@ RUN_COMMANDS_WITHOUT_GUARD = {
     "shared.web.documents": "the system records that a document was issued",
     "services.commission.benefits.stop.upload": "its handler checks every person itself",
     "services.commission.payments.journal.subscription": "the system keeps the totals of an erased person",
+    "services.commission.decisions.review.subscription": "the system records that a review has opened or ended",
     "services.commission.payments.order.api": "the system records that an agency read an order",
     "services.commission.payments.payment.api": "the system tells the people who were left off a pay list",
     "services.commission.sitting.api": "it records that an invitation was shown",

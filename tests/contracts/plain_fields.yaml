@@ -29,8 +29,8 @@ An import's provider and file digest, the codes of passed steps, and the keyed d
   ImportChanged.digest ImportSummary.digest ProviderSecret.provider SpendingTakenOver.edition SpendingTakenOver.procedure
   Takeover.digest Takeover.passed Takeover.reached RowKey.KeyTaken.content RowKey.KeyTaken.key RowKey.KeyTakenAgain.content
 
-The office that reviews a benefit: >
-  BenefitReviewChanged.office
+The office and the role that review a benefit: >
+  BenefitReviewChanged.office BenefitReviewChanged.role
 
 The provider of an erased person's totals, which name no person or case: >
   GrantedSumsKept.provider KeptTotals.TotalsKept.provider

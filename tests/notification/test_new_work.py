@@ -6,8 +6,7 @@ import pytest
 
 from services.notification.mail.deliver import send_pending_mail
 from services.notification.new_work import mails, projections
-from services.notification.new_work.projections import EMAIL_RECIPIENTS_PROJECTION
-from services.notification.new_work.reviews import OPEN_REVIEWS_PROJECTION
+from services.notification.new_work.projections import EMAIL_RECIPIENTS_PROJECTION, OPEN_REVIEWS_PROJECTION
 from services.notification.new_work.rules import load_new_tasks_email_settings
 from services.notification.notice.handlers import notify_applicant
 from services.notification.queues.sweep import escalate_overdue_actions

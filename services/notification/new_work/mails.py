@@ -13,8 +13,11 @@ from services.notification.deputies.projections import (
 from services.notification.mail import contact
 from services.notification.mail.pending import PendingMail
 from services.notification.mail.smtp import compose_email
-from services.notification.new_work.projections import NewTasksEmailRecipient, fetch_officials_with_new_tasks
-from services.notification.new_work.reviews import fetch_deadlines_of_new_reviews
+from services.notification.new_work.projections import (
+    NewTasksEmailRecipient,
+    fetch_deadlines_of_new_reviews,
+    fetch_officials_with_new_tasks,
+)
 from services.notification.new_work.rules import load_new_tasks_email_settings
 from services.notification.queues.access import (
     build_deputy_task_filter,

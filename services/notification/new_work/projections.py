@@ -1,6 +1,6 @@
-"""The read model of officials who can be e-mailed about new tasks: their roles and when they were last e-mailed.
+"""The read models of the e-mail about new tasks: who can get it and when they last did, and the open reviews of benefits.
 
-It holds no personal data.
+They hold no personal data.
 """
 
 from collections.abc import Sequence
@@ -14,6 +14,7 @@ from services.notification.queues.access import ROLES_WITH_WORK_QUEUE
 from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID
 from shared.contracts.intake import ContactGiven, OfficialNamed
 from shared.contracts.notification import NewWorkDelivered, NewWorkNotDelivered
+from shared.contracts.recalculations import BenefitReviewChanged
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.projections.projection import Projection, ReadModelRows, load_empty_projection_context
 from shared.kernel.store.event_store import EventRow, EventStore
@@ -41,6 +42,12 @@ SELECT_OFFICIALS_WITH_NEW_TASKS_SQL = """with told as (
       union all select from views.queue q where held.role = $8 and q.provider = held.office
         and q.alarmed > told.since and q.alarmed <= $3::timestamptz - $4::interval) new)
   order by subject limit 200"""
+CREATE_REVIEWS_TABLE_SQL = """create table {table}(
+  subject text primary key, office text not null, role text not null, due timestamptz not null, came timestamptz not null
+);
+create index on {table}(office, role, came)"""
+SELECT_NEW_DEADLINES_SQL = """select due from views.open_reviews
+  where (office, role) in (select * from unnest($1::text[], $2::text[])) and came > $3 and came <= $4"""
 EMAIL_DELIVERY_EVENT_TYPES = {event.name(): event for event in (NewWorkDelivered, NewWorkNotDelivered)}
 
 
@@ -128,3 +135,29 @@ async def fetch_officials_with_new_tasks(
         )
         for row in rows
     ]
+
+
+def is_review_event(row: EventRow) -> bool:
+    return row.type == BenefitReviewChanged.name()
+
+
+def build_open_review_rows(subject: str, rows: list[EventRow], _context: None) -> ReadModelRows:
+    row = max(rows, key=lambda row: row.version)
+    review = BenefitReviewChanged.model_validate_json(row.data)
+    if review.due is None:
+        return []
+    return [{"subject": subject, "office": review.office, "role": review.role, "due": review.due, "came": row.at}]
+
+
+OPEN_REVIEWS_PROJECTION = Projection(
+    "open_reviews", CREATE_REVIEWS_TABLE_SQL, is_review_event, load_empty_projection_context, build_open_review_rows
+)
+
+
+async def fetch_deadlines_of_new_reviews(
+    store: EventStore, grants: Sequence[AccountRoleGrant], since: datetime, until: datetime
+) -> list[datetime]:
+    """Return one deadline for each open review that came to these roles between the two system times."""
+    offices = [grant.provider for grant in grants]
+    roles = [grant.role for grant in grants]
+    return [row["due"] for row in await store.pool.fetch(SELECT_NEW_DEADLINES_SQL, offices, roles, since, until)]
