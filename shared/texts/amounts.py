@@ -107,7 +107,7 @@ def _get_matched_unit(match: re.Match[str]) -> Unit:
 
 def _split_off_unit(text: str) -> tuple[str, Unit | None]:
     unit: Unit | None = None
-    if suffix := _UNIT_AT_END_PATTERN.search(text):
+    if not text[-1:].isdigit() and (suffix := _UNIT_AT_END_PATTERN.search(text)):
         text, unit = text[: suffix.start()], _get_matched_unit(suffix)
     if unit in (None, "tenge") and (prefix := _LEADING_CURRENCY_PATTERN.match(text)):
         return text[prefix.end() :], "tenge"
