@@ -15,7 +15,7 @@ people:
   rural-district: {also: [С/о, А/о], hint: &as-settlement {kk: Тізімнен таңдаңыз, ru: Выберите из списка, en: Choose from the list}}
   settlement: {hint: *as-settlement, also: [Нас. пункт]}
   address: {heading_pattern: '(?!.*(банк|bank|электрон|эл[. ]|mail)).*(адрес|мекен.?жай)'}
-  account: {fills_down: true, reads: destination, also: [Шот, Шоты, № счёта, Account], heading_pattern: '.*(\biban\b|\bиик\b|\bжск\b|\bсч[её]т\b)',
+  account: {fills_down: true, reads: destination, also: [Шот, Шоты, № счёта, Account], heading_pattern: '.*(\biban\b|\bиик\b|\bжск\b|\bсч[её]т\b|\bесеп ?шот)',
             hint: {kk: "KZ және 18 таңба немесе «қолма-қол»", ru: "KZ и ещё 18 знаков или «наличными»", en: "KZ and 18 characters more, or “cash”"}}
   phone: {fills_down: true, reads: phone, heading_pattern: '.*(телефон|\bтел\b|phone)',
           hint: &optional {kk: Толтырмауға болады, ru: Можно не заполнять, en: May be left empty}}
@@ -32,7 +32,7 @@ columns:
      heading_pattern: '(?!.*(сумма|сома|тенге|теңге|дата|\bне )).*((выплач|оплач|перечисл)\w* (по|до)\b|по какой месяц|последн\w+ (выплач|оплач)\w+ месяц|месяц последней (выплаты|оплаты)|дейін төлен|төленген (соңғы )?ай|paid (through|until|up to))',
      hint: {kk: "Төленген соңғы ай, мысалы 11.2026. Ештеңе төленбесе, «жоқ» деп жазыңыз", ru: "Последний выплаченный месяц, например 11.2026. Если выплат не было, напишите «нет»", en: "The last month that was paid, such as 11.2026. Write “none” if nothing was paid"}}
   - {code: paid-on, reads: day, fills_down: true, heading: {kk: Төленген күні, ru: Дата выплаты, en: Date of payment}, also: [Paid on],
-     heading_pattern: '(?!.*(начал|оконч|конец|прекращ)).*(дата (последней )?(выплат|оплат|плат[её]ж|перечисл|расход|выдач|оказан)|(төлем|төлеу|төленген|шығыс|аударылған) күні)',
+     heading_pattern: '(?!.*(начал|оконч|конец|прекращ)).*(дата (последней )?(выплат|оплат|плат[её]ж|перечисл|расход|выдач|оказан)|(төлем|төлеу|төленген|шығыс|аударылған) күні|(выплачен|оплачен|перечислен|төлен|аударыл)\w*\W+(дата|күні)\W*$)',
      hint: {kk: "Ақша төленген күн; шығыс үшін міндетті", ru: "День, когда деньги выплачены; для расхода обязателен", en: "The day on which the money was paid. A spending needs it"}}
   - {code: received-on, reads: day, fills_down: true, heading: {kk: Өтініш түскен күн, ru: Дата заявления, en: Date of receipt},
      also: [Поступило, Принято, Received, Received on],
@@ -60,7 +60,8 @@ columns:
      heading_pattern: '(?!.*\bс\b).*(окончани|конец (выплат|период)|по месяц|(назначен\w*|период\w*|срок\w*|выплат\w*) по$|аяқталуы|\bend\b)',
      hint: {kk: "Мысалы, 12.2026. Бос болса, акт бойынша алынады", ru: "Например, 12.2026. Если пусто, берётся по акту", en: "Such as 12.2026. If empty, the act decides"}}
   - {code: period, reads: period, fills_down: true, heading: {kk: Төлем кезеңі, ru: Период выплаты, en: Period},
-     also: [Период, Период назначения, Срок назначения, Срок выплаты], hint: *optional}
+     also: [Период, Период назначения, Срок назначения, Срок выплаты,
+            Тағайындалған мерзімі, Тағайындау мерзімі, Тағайындалған кезеңі, Тағайындау кезеңі, Төлем мерзімі], hint: *optional}
   - {code: paid, reads: amount, heading: {kk: Төленген сома, ru: Выплаченная сумма, en: Sum paid},
      heading_pattern: '(?!.*(остат|қалды|\bне |прописью)).*(выплачен|оплачен|перечислен[он]|освоено|израсходовано|төленді|төленген|аударылды|\bpaid)',
      hint: {kk: "Шарт бойынша осы күнге дейін төленгені; ештеңе төленбесе, 0", ru: "Сколько уже выплачено по договору; если ничего, 0", en: "What has been paid under the contract so far, or 0"}}
@@ -121,6 +122,13 @@ months:
   - 'окт(ябр\w*)?|[қк]аз(ан\w*)?|oct(ober)?'
   - 'ноя(б|бр\w*)?|[қк]ар(аша\w*)?|nov(ember)?'
   - 'дек(абр\w*)?|жел(то[қк]сан\w*)?|dec(ember)?'
+
+# The numbers of quarters, from the first.
+ordinals:
+  - '1|i|перв\w+|б[іи]р[іи]нш[іи]|first'
+  - '2|ii|втор\w+|ек[іи]нш[іи]|second'
+  - '3|iii|трет\w+|[үу]ш[іи]нш[іи]|third'
+  - '4|iv|четв[её]рт\w+|т[өо]рт[іи]нш[іи]|fourth'
 
 # Words that people add to a title, or leave out.
 filler_words: [на, в, по, для, о, об, и, или, с, п, а, помощь, помощи, социальная, көмек, мен, және, help, for, a, the, of,

@@ -4,7 +4,8 @@ from collections.abc import Mapping
 from math import ceil
 from typing import NamedTuple, get_args
 
-from services.intake.cases.takeover.table.checking import RowOutcome, UploadedTable
+from services.intake.cases.takeover.left_out import LeftOutParts, LeftOutRow
+from services.intake.cases.takeover.table.checking import RowOutcome, UploadedTable, iter_answered_texts
 from services.intake.cases.takeover.table.matching import ReadRow
 from services.intake.cases.takeover.table.questions import QUOTED_TOPICS, add_sums, list_options
 from services.intake.cases.takeover.table.schemas import PreviewedRow, RowFilter, UnreadText
@@ -30,6 +31,22 @@ def list_rows(table: UploadedTable, outcomes: list[RowOutcome], titles: Titles, 
     return RowPage([_describe_row(table, index, outcomes[index], titles) for index in indexes], counts, page, pages)
 
 
+def collect_left_out(table: UploadedTable, outcomes: list[RowOutcome]) -> LeftOutParts:
+    left_out = LeftOutParts(sheets=[sheet.name for sheet in table.found.sheets if sheet.skip])
+    for stored, outcome in zip(table.found.rows, outcomes, strict=True):
+        if outcome.state == "left-out":
+            read = ReadRow.model_validate_json(stored)
+            row = {
+                **{name: read.fields.get(name, "") for name in ("sheet", "row", "name")},
+                "text": read.quote,
+                "paid": add_sums([outcome.paid]),
+                "due": add_sums([outcome.due]),
+                "answers": [one for one in iter_answered_texts(table.found, read) if one.answer],
+            }
+            left_out.rows.append(LeftOutRow.model_validate(row))
+    return left_out
+
+
 def _is_shown(outcome: RowOutcome, show: RowFilter) -> bool:
     if show == "due":
         return bool(outcome.due) and outcome.state in ("new", "question")
@@ -48,7 +65,8 @@ def _describe_row(table: UploadedTable, index: int, outcome: RowOutcome, titles:
         titles[name].get(str(fields.get(key))) for name, key in (subject, ("step", "step"), ("settlement", "unit"))
     )
     options = list_options(is_one_time=read.is_one_time)
-    if read.effect == "paid-only" or (outcome.state == "problem" and outcome.paid and fields["kind"] != "spending"):
+    has_paid = outcome.paid or fields.get("paid_through")  # Another problem may still hide the sum.
+    if read.effect == "paid-only" or (outcome.state == "problem" and has_paid and fields["kind"] != "spending"):
         options.insert(-1, "paid-only")
     return PreviewedRow.model_validate(
         {

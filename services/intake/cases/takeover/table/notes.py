@@ -173,6 +173,8 @@ class SheetNotes:
             payment = self._settle_payment(read, record, name)
             answers = {payment, *(answers if read.is_partly_paid else answers - ANSWERS_ABOUT_PAYMENT)}
         apply_answers(read, {"leave-out"} if record.is_left_out else answers)
+        if read.effect in ("leave-out", "paid-only"):
+            read.quote = quote_cell(" · ".join(filter(None, map(quote_cell, record.row.row.cells))))
 
     def _name_row(self, read: ReadRow) -> str:
         """Rows with one name must not share an answer."""
@@ -182,13 +184,27 @@ class SheetNotes:
         return f"{name} (#{read.fields['row']})" if name and is_repeated else name
 
     def _identify_row(self, read: ReadRow, record: RecordReader, *, is_set_aside: bool) -> str:
-        """An answer fits only the row as it was seen. Its IIN or its name finds the row again after a change."""
+        """An answer fits only the row as it was seen. Its IIN or its name finds the row again after a change.
+
+        No answer depends on the period, which is often corrected in the same step. An id that covers it counts too,
+        because the row may have been answered before that column was matched.
+        """
         row = record.row.row
-        texts = [str(cell) for cell in row.cells if cell and not isinstance(cell, UnreadableCell)]
+        texts = {at: str(cell) for at, cell in enumerate(row.cells) if cell and not isinstance(cell, UnreadableCell)}
+        whole = list(texts.values())
+        periods = [at for at, column in record.row.headings.columns.items() if column.code in ("period", "last-month")]
+        without_period = [one for at, one in texts.items() if at not in periods]
+        ids = [
+            self._compute_row_id(read, record, one, is_set_aside=is_set_aside)
+            for one in ([whole] if whole == without_period else [whole, without_period])
+        ]
+        return ids[0] if ids[0] in self._answers and ids[-1] not in self._answers else ids[-1]
+
+    def _compute_row_id(self, read: ReadRow, record: RecordReader, texts: list[str], *, is_set_aside: bool) -> str:
         position = str(record.row.cells.get("position", ""))
         if position in texts and not any(map(str.isalpha, position)):
             texts.remove(position)
-        content = compute_id(texts, self._comments.get(row.number), self._lines_above, is_set_aside)
+        content = compute_id(texts, self._comments.get(record.row.row.number), self._lines_above, is_set_aside)
         self._equal_rows[content] += 1
         parts = (content, self._equal_rows[content]), read.fields.get("number"), read.fields.get("name")
         return ROW_ID_SEPARATOR.join(compute_id(self._name, part) for part in parts if part)
@@ -227,7 +243,8 @@ class SheetNotes:
             if column := row.headings.columns.get(position):
                 denies_payment = read.is_one_time and cells.says_nothing_was_paid(written)
                 is_alarming_status = column.code == "step" and (denies_payment or cells.mentions_end(written))
-                is_alarming = is_alarming_status or column.code == "paid-on"
+                is_alarming_decision = column.code == "decided-on" and cells.mentions_end(written)
+                is_alarming = is_alarming_status or is_alarming_decision or column.code == "paid-on"
             else:
                 is_empty = is_placeholder_for_no_value(written) or cells.says_nothing_was_paid(written)
                 is_readable = not isinstance(cell, UnreadableCell)
