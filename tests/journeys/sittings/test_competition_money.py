@@ -61,10 +61,12 @@ async def test_decliner_is_promised_no_sum_once_a_voted_calls_money_is_limited(i
     del edition["procedure"]["body"]["scores"], edition["procedure"]["calls"]["announced"][0]["tenge"]
     call = await Call.open(installation, parse_edition(canonical(edition)))
     winner = await call.apply(amount="1000000")
-    steps = ("sit", "vote", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "notify", "decline")
+    steps = ("draw-protocol", "sign-protocol", "approve-protocol", "notify", "decline")
     await winner.play(
         {"do": "convene", "at": "2026-03-16 10:00", "sitting": "2026-03-19 10:00"},
-        *({"do": step, "at": f"2026-03-19 1{hour}:00"} for hour, step in enumerate(steps)),
+        {"do": "sit", "at": "2026-03-19 10:00"},
+        {"do": "decide", "at": "2026-03-19 11:00", "in_favour": 5, "against": 0},
+        *({"do": step, "at": f"2026-03-19 1{hour}:00"} for hour, step in enumerate(steps, 2)),
     )
     declined = winner.application
     await call.publish_money("400000")
