@@ -1376,6 +1376,15 @@ class ContradictedReturnResponse(TypedDict):
 
 
 @final
+class ReplacedLineResponse(TypedDict):
+    entitlement: str
+    number: str
+    order: str
+    sent_on: str
+    sum: str
+
+
+@final
 class PaymentsOverviewResponse(TypedDict):
     provider: str
     title: str
@@ -1392,6 +1401,7 @@ class PaymentsOverviewResponse(TypedDict):
     pay_lists: list[BankPayListResponse]
     accounts_withheld: bool
     contradicted: list[ContradictedReturnResponse]
+    replaced_lines: list[ReplacedLineResponse]
 
 
 @final
@@ -3405,6 +3415,13 @@ class BenefitDefinition(TypedDict):
 
 
 @final
+class OwnMonth(TypedDict):
+    paragraph: str | None
+    assumed: bool
+    due: bool
+
+
+@final
 class ProcedureProcedureStop(TypedDict):
     paragraph: str | None
     assumed: bool
@@ -3412,6 +3429,7 @@ class ProcedureProcedureStop(TypedDict):
     title: TrilingualName
     for_good: bool
     claims_paid_sum: bool | None
+    own_month: OwnMonth | None
 
 
 @final
