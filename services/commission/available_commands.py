@@ -26,10 +26,10 @@ from services.commission.decisions.review.available_commands import (
 )
 from services.commission.payments.contract.available_commands import offer_contract_money_commands
 from services.commission.payments.demand.available_commands import offer_to_lift_demands
-from services.commission.payments.order.replaced_lines import list_replaced_lines
 from services.commission.payments.payment.confirmation_commands import add_confirmation_commands
 from services.commission.payments.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payments.payment.list_available_commands import offer_recipient_list_commands
+from services.commission.payments.payment.replaced_lines import list_replaced_lines
 from services.commission.projections import CommissionCaseEntry, get_scheduled_sitting_id, query_commission_case_entries
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.agenda_available_commands import (

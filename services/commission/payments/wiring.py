@@ -11,13 +11,13 @@ from services.commission.payments.journal import benefit_report_api
 from services.commission.payments.journal import checks_api as journal_checks_api
 from services.commission.payments.journal import domain as journal_domain
 from services.commission.payments.order import api as order_api
-from services.commission.payments.order import bank_table_api, replaced_lines, takers
+from services.commission.payments.order import bank_table_api, takers
 from services.commission.payments.outcome import domain as order_domain
 from services.commission.payments.oversight import api as oversight_api
 from services.commission.payments.oversight.projections import PAYMENT_REVIEW_PROJECTION
 from services.commission.payments.payment import api as payment_api
 from services.commission.payments.payment import available_commands_api as payment_available_commands_api
-from services.commission.payments.payment import confirmation_api, confirming, new_year_api
+from services.commission.payments.payment import confirmation_api, confirming, new_year_api, replaced_lines
 from services.commission.payments.payment import domain as payment_domain
 from services.commission.payments.payment.projections import ENTITLEMENTS_PROJECTION
 from shared.web.area import Area

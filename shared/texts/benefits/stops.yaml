@@ -10,6 +10,12 @@ commands:
     fields:
       ground: {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground"}}
       since: {title: {kk: "Қай күні туындады", ru: "Когда оно возникло", en: "Day on which the ground arose"}}
+      claims_paid_sum: &claims-paid-sum
+        title: {kk: "Мәліметтер жалған: төленген соманы қайтаруды талап ету", ru: "Сведения недостоверны: потребовать вернуть выплаченную сумму", en: "The data were false: claim the paid sum back"}
+        hint:
+          kk: Белгілемесеңіз, негіз туындаған күнге дейін жіберілген біржолғы сома алушыда қалады.
+          ru: Без этой отметки разовая сумма, отправленная по день возникновения основания, остаётся у получателя.
+          en: Otherwise the recipient keeps a one-time sum that was sent by the day on which the ground arose.
   stop-payments:
     routine: true
     title: {kk: "Төлеуді тоқтату", ru: "Прекратить выплаты", en: "Stop the payments"}
@@ -21,12 +27,7 @@ commands:
     fields:
       ground: {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground"}}
       since: {title: {kk: "Қай күні туындады", ru: "Когда оно возникло", en: "Day on which the ground arose"}}
-      claims_paid_sum:
-        title: {kk: "Мәліметтер жалған: төленген соманы қайтаруды талап ету", ru: "Сведения недостоверны: потребовать вернуть выплаченную сумму", en: "The data were false: claim the paid sum back"}
-        hint:
-          kk: Белгілемесеңіз, негіз туындаған күнге дейін жіберілген біржолғы сома алушыда қалады.
-          ru: Без этой отметки разовая сумма, отправленная по день возникновения основания, остаётся у получателя.
-          en: Otherwise the recipient keeps a one-time sum that was sent by the day on which the ground arose.
+      claims_paid_sum: *claims-paid-sum
       own_month_due:
         title:
           kk: Өтініштен кейін туындаса, келесі айдан бастап тоқтататын негіздер

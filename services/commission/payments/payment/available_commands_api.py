@@ -14,7 +14,6 @@ from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.payout import plan_payout
 from services.commission.benefits.entitlement.projections import build_warning_of_open_reviews
-from services.commission.payments.order.replaced_lines import list_replaced_lines
 from services.commission.payments.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
 from services.commission.payments.payment.available_commands import offer_provider_payment_commands
 from services.commission.payments.payment.confirmables import CONFIRMABLE_BY_KIND
@@ -25,6 +24,7 @@ from services.commission.payments.payment.confirmation_commands import (
 )
 from services.commission.payments.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payments.payment.handlers import find_cases_whose_account_bounced_payment
+from services.commission.payments.payment.replaced_lines import list_replaced_lines
 from services.commission.payments.payment.schemas import build_payment_totals_response
 from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part
 from shared.web.available_commands import filter_available_commands

@@ -20,7 +20,7 @@ from services.commission.benefits.entitlement.refusals import BenefitAlreadyStop
 from services.commission.benefits.entitlement.stop_rules import list_codes_open_to_claim
 from services.commission.benefits.entitlement.values import SentPayment
 from services.commission.benefits.stop import api as circumstances
-from services.commission.payments.order.replaced_lines import ReplacedLine, confirm_arrival
+from services.commission.payments.payment.replaced_lines import ReplacedLine, confirm_arrival
 from shared.case.case import Case
 from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit, is_granted_in_kind
 from shared.texts.amounts import format_money

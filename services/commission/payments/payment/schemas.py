@@ -21,12 +21,12 @@ from services.commission.benefits.entitlement.payer import PayingProvider
 from services.commission.benefits.entitlement.schemas import YearlyBudgetResponse, build_budget_response
 from services.commission.benefits.entitlement.values import Repayment, WriteOff
 from services.commission.payments.contract.projections import count_contract_tasks
-from services.commission.payments.order.replaced_lines import (
+from services.commission.payments.payment import projections
+from services.commission.payments.payment.handlers import load_pay_list_register
+from services.commission.payments.payment.replaced_lines import (
     list_replaced_lines,
     query_entitlements_with_replaced_account,
 )
-from services.commission.payments.payment import projections
-from services.commission.payments.payment.handlers import load_pay_list_register
 from shared.calendar.reason import DeadlineReason
 from shared.case.case import Case
 from shared.case.excerpts import load_case_excerpts
