@@ -11,10 +11,11 @@ commands:
       ground: {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground"}}
       since: {title: {kk: "Қай күні туындады", ru: "Когда оно возникло", en: "Day on which the ground arose"}}
       claims_paid_sum: &claims-paid-sum
-        title: {kk: "Мәліметтер жалған: төленген соманы қайтаруды талап ету", ru: "Сведения недостоверны: потребовать вернуть выплаченную сумму", en: "The data were false: claim the paid sum back"}
+        verdict: true
+        title: {kk: "Мәліметтер жалған болғандықтан төленген соманы қайтару талап етіле ме?", ru: "Потребовать вернуть выплаченную сумму из-за недостоверных сведений?", en: "Claim the paid sum back, because the data were false?"}
         hint:
-          kk: Белгілемесеңіз, негіз туындаған күнге дейін жіберілген біржолғы сома алушыда қалады.
-          ru: Без этой отметки разовая сумма, отправленная по день возникновения основания, остаётся у получателя.
+          kk: Әйтпесе негіз туындаған күнге дейін жіберілген біржолғы сома алушыда қалады.
+          ru: Иначе разовая сумма, отправленная по день возникновения основания, остаётся у получателя.
           en: Otherwise the recipient keeps a one-time sum that was sent by the day on which the ground arose.
   stop-payments:
     routine: true
