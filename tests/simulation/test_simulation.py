@@ -101,7 +101,7 @@ async def test_person_who_is_paid_for_twice_is_found(office: Office, monkeypatch
 async def test_payment_of_a_stops_month_is_found(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
     """The product is made to start each stop a month late, which keeps all its own books in agreement."""
     monkeypatch.setattr(Entitlement, "calculate_benefit_stop_date", lambda _, arose, **__: add_months(arose, 1))
-    stop = Move("stop-payments", at="benefit A", enter={"ground": "moved-away"})
+    stop = Move("stop-payments", at="benefit A", enter={"ground": "contract-ended"})
     history = await replay(office, [*load_history("calculated-benefit-is-indexed-and-reduced")[:4], stop], "moves")
     assert str(history.violation) == "wrong-due: A has 33727.00 instead of 0"
 

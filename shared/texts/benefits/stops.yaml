@@ -11,7 +11,7 @@ commands:
       ground: {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground"}}
       since: {title: {kk: "Қай күні туындады", ru: "Когда оно возникло", en: "Day on which the ground arose"}}
       claims_paid_sum: &claims-paid-sum
-        verdict: true
+        verdict: [claim-paid-sum, spare-paid-sum]
         title: {kk: "Мәліметтер жалған болғандықтан төленген соманы қайтару талап етіле ме?", ru: "Потребовать вернуть выплаченную сумму из-за недостоверных сведений?", en: "Claim the paid sum back, because the data were false?"}
         hint:
           kk: Әйтпесе негіз туындаған күнге дейін жіберілген біржолғы сома алушыда қалады.

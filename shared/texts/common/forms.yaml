@@ -161,6 +161,8 @@ values:
   negative: {kk: "Теріс", ru: "Отрицательный", en: "Negative"}
   recommended: {kk: "Жобаны қолдауды ұсынамын", ru: "Рекомендую поддержать проект", en: "I recommend supporting the project"}
   not-recommended: {kk: "Жобаны қолдауды ұсынбаймын", ru: "Не рекомендую поддерживать проект", en: "I do not recommend supporting the project"}
+  claim-paid-sum: {kk: "Иә, қайтаруды талап ету", ru: "Да, потребовать вернуть", en: "Yes, claim it back"}
+  spare-paid-sum: {kk: "Жоқ, талап етпеу", ru: "Нет, не требовать", en: "No, do not claim it"}
   for: {kk: "Қолдаймын", ru: "За", en: "In favour"}
   against: {kk: "Қарсымын", ru: "Против", en: "Against"}
   abstain: {kk: "Қалыс қаламын", ru: "Воздерживаюсь", en: "Abstain"}

@@ -3,9 +3,9 @@
 - {do: grant-service, at: commission A}
 - {do: notify, at: notification A}
 - {do: draw-pay-list, at: payments}
-- {do: stop-payments, at: benefit A, enter: {ground: moved-away}}
+- {do: stop-payments, at: benefit A, enter: {ground: contract-ended}}
 - {do: write-off-debt, at: benefit A}
 - {do: bank, enter: {outcome: returned}}
-- {do: stop-payments, at: benefit A, enter: {ground: contract-ended}}
-- {do: take-stop-back, at: benefit A, enter: {ground: contract-ended}}
+- {do: stop-payments, at: benefit A, enter: {ground: moved-away}}
+- {do: take-stop-back, at: benefit A, enter: {ground: moved-away}}
 - {do: undo-sent-back, by: colleague, at: benefit A, enter: {payment: '1'}}
