@@ -21,7 +21,7 @@ from shared.case.events import CaseEvent
 from shared.case.money.claims import list_claims, list_open_claims
 from shared.case.money.recalculations import get_current_benefit
 from shared.contracts.conversation import MessagePosted
-from shared.contracts.money import PaymentReturnCancelled
+from shared.contracts.money import PaymentReturnCancelled, RepaymentCancelled
 from shared.contracts.recalculations import BenefitRecalculated
 
 NoticeKind = Literal[
@@ -96,7 +96,7 @@ def find_notice(case: Case, notice: UUID) -> Notice | None:
 
 
 def _find_kind_by_event(case: Case, event: CaseEvent, message: dict[str, Any]) -> NoticeKind | None:
-    if message["event"] in (BenefitRecalculated.name(), PaymentReturnCancelled.name()):
+    if message["event"] in (BenefitRecalculated.name(), PaymentReturnCancelled.name(), RepaymentCancelled.name()):
         if "complaint_note" in message["params"]:
             return "reduction"
         return "debt" if UUID(message["id"]) in list_claims(case) else None

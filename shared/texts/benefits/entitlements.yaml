@@ -342,12 +342,11 @@ problems:
     title: {kk: "Бұл негіз бойынша төленген сома талап етілмейді", ru: "По этому основанию выплаченную сумму не требуют", en: "This ground does not claim a paid sum back"}
     fix: {kk: "Басқа негізді таңдаңыз немесе қайтару талабын алып тастаңыз.", ru: "Выберите другое основание или уберите требование о возврате.", en: "Choose another ground, or leave the claim out."}
   claim-needs-hearing:
-    title: {kk: "Төленген ақша тыңдаусыз талап етілмейді", ru: "Выплаченное нельзя потребовать без заслушивания", en: "Paid money cannot be claimed without a hearing"}
-    detail: {kk: "Өтініш нөмірі: {number}.", ru: "Номер заявления: {number}.", en: "In application {number}."}
+    title: {kk: "Бәрі төленген, ал төленген ақша тыңдаусыз талап етілмейді", ru: "Всё уже выплачено, а потребовать деньги без заслушивания нельзя", en: "Everything is paid, and cannot be claimed without a hearing"}
     fix:
-      kk: "Басшы сол істе тағайындаудың күшін жою немесе ақшаны қайтару талабы туралы хабарлайды. Төленбегені қалса, оны көмектің бетінде тоқтатыңыз."
-      ru: "Руководитель объявляет в этом деле об отмене назначения или о требовании вернуть деньги. Если что-то ещё не выплачено, прекратите это на странице помощи."
-      en: "The head announces a revocation or a demand in that case. If anything is still unpaid, stop it on the benefit's page."
+      kk: "Басшы осы істе тағайындаудың күшін жою немесе ақшаны қайтару талабы туралы хабарлайды."
+      ru: "Руководитель объявляет в этом деле об отмене назначения или о требовании вернуть деньги."
+      en: "The head announces a revocation or a demand in this case."
   nothing-to-stop:
     title: {kk: Ол күні тоқтататын ештеңе қалмайды, ru: К этому дню прекращать уже нечего, en: By that day nothing is left to stop}
     fix:
@@ -358,6 +357,13 @@ problems:
     title: {kk: Артық төленгені бұдан аз, ru: Излишне выплачено меньше, en: The repayment is larger than the amount owed}
     detail: {kk: "Қайтарылуға тиісі: {owed:money} теңге. Алушыға кері төленетіні: {surplus:money} теңге.", ru: "Осталось вернуть: {owed:money} тенге. Получателю выплатят обратно {surplus:money} тенге.", en: "Still owed: {owed:money} tenge. {surplus:money} tenge would be paid back."}
     fix: {kk: "Соманы банк құжатымен салыстырыңыз. Дұрыс болса, растаңыз.", ru: "Сверьте сумму с документом банка. Если она верна, подтвердите её.", en: "Compare the sum with the bank's document. If it is right, confirm it."}
+  debt-is-in-another-case:
+    title: {kk: "Алушының борышы басқа істе", ru: "Долг получателя числится в другом деле", en: "The recipient's debt is in another case"}
+    detail: {kk: "Өтініш нөмірі: {number}.", ru: "Номер заявления: {number}.", en: "In application {number}."}
+    fix: {kk: "Ақшаны сол істе жазыңыз. Артығы кері төленеді.", ru: "Запишите деньги там. Излишек выплатят обратно.", en: "Record the money there. Any surplus is paid back."}
+  nothing-granted-to-repay:
+    title: {kk: "Бұл істе тағайындау жойылған", ru: "В этом деле назначение отменено", en: "The grant in this case was annulled"}
+    fix: {kk: "Қайтаруды ақша төленген істе жазыңыз.", ru: "Запишите возврат в деле, по которому выплатили деньги.", en: "Record the repayment in the case that paid the money."}
   surplus-needs-reference:
     title: {kk: "Артық сома банк құжатынсыз жазылмайды", ru: "Излишек нельзя записать без документа банка", en: "A surplus needs the bank's document"}
     fix: {kk: "Оның нөмірін көрсетіңіз.", ru: "Укажите его номер.", en: "Enter its number."}

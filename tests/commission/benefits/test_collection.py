@@ -83,6 +83,15 @@ async def test_month_that_was_sent_twice_is_claimed_by_a_notice(district: Distri
     assert await read_hold(district, paid) is None
 
 
+async def test_cancelled_repayment_is_claimed_by_a_notice(district: District, paid: UUID) -> None:
+    assert await post(district, paid, "returns", sum="500", reference="17", surplus_confirmed=True) is None
+    assert await district.issue_pay_list() == [(0, "500.00")]
+    assert await post(district, paid, "returns/undone", reason="-") is None
+    assert await read_hold(district, paid) == "undelivered"
+    assert "debt" in await hand_over_notices(district, paid)
+    assert await read_hold(district, paid) is None
+
+
 class TestDemand:
     """100 tenge are demanded on 9 April 2026, with 30 days to repay. Another 50 are owed for a reduction."""
 

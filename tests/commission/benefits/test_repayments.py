@@ -6,11 +6,12 @@ from uuid import UUID
 import pytest
 
 from services.notification.cabinet.messages import build_applicant_messages
+from tests.commission.calculated import apply
 from tests.commission.confirmations import get_waiting_paths, set_policy
-from tests.commission.debts import pay_april, pay_until_june, post, read_totals, set_rate
+from tests.commission.debts import pay_april, pay_until_june, post, read_totals, set_rate, stop_from
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
-from tests.commission.successors import load_current_case, replace_grant
+from tests.commission.successors import grant, load_current_case, replace_grant
 
 CONFIRMED = {"reference": "ПП №17", "surplus_confirmed": True}
 
@@ -47,7 +48,10 @@ async def test_repayment_of_a_withheld_debt_is_paid_back(district: District, ind
 
 async def test_surplus_needs_a_confirmation_and_a_document(district: District, indebted: UUID) -> None:
     assert await ask_about_surplus(district, indebted, 250) == ["200", "50"]
-    assert await post(district, indebted, "returns", sum="250", surplus_confirmed=True) == "surplus-needs-reference"
+    assert (
+        await post(district, indebted, "returns", sum="250", reference="-", surplus_confirmed=True)
+        == "surplus-needs-reference"
+    )
 
 
 async def test_surplus_is_shown_to_all_who_answer_for_it(district: District, indebted: UUID) -> None:
@@ -76,8 +80,27 @@ async def test_document_counts_once_in_all_cases_of_an_application(district: Dis
     first = await pay_april(district)
     successor = await replace_grant(district, first, "quarter")
     await set_rate(district, successor, 400)
-    assert await ask_about_surplus(district, successor, 250) == ["0", "50"]
+    assert await ask_about_surplus(district, successor, 250) == ["200", "50"]
     assert await post(district, first, "returns", sum="250", **CONFIRMED) is None
     again = CONFIRMED | {"reference": "пп № 17"}
     assert await post(district, successor, "returns", sum="250", **again) == "repayment-already-recorded"
     assert await pay_until_june(district) == ["850.00"]
+
+
+async def test_surplus_of_an_unchanged_grant_agrees_with_the_journal(district: District) -> None:
+    application = await pay_april(district)
+    assert await post(district, application, "returns", sum="100", **CONFIRMED) is None
+    assert await read_totals(district) == {"committed": 1900, "sent": 600, "due": 1300, "repaid": 100}
+
+
+async def test_money_for_a_debt_is_not_paid_back_under_another_application(district: District) -> None:
+    first = await pay_april(district)
+    await stop_from(district, first, 4)
+    second = await apply(district, rate="700")
+    assert await grant(district, second, "quarter") is None
+    district.set_date(5, 20)
+    await district.issue_pay_list()
+    assert await post(district, second, "returns", sum="600", **CONFIRMED) == "debt-is-in-another-case"
+    assert await post(district, first, "returns", sum="600", **CONFIRMED) is None
+    district.set_date(5, 22)
+    assert await post(district, second, "returns", sum="600", **CONFIRMED) == "repayment-already-recorded"

@@ -4,10 +4,7 @@ from datetime import date
 
 import pytest
 
-from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
-from services.commission.benefits.entitlement.stop_rules import is_money_claimed_for_false_data
 from tests.commission.chains import Chain, grant_monthly, grant_once, grant_quarter, pay_first
-from tests.commission.entitlements import OFFICIAL
 
 
 @pytest.fixture
@@ -90,15 +87,3 @@ def test_repaid_second_payment_does_not_spare_a_later_one() -> None:
     assert chain.pay()
     chain.report_death(4, 25)
     assert chain.read_totals()["owed"] == 500
-
-
-@pytest.mark.parametrize(
-    ("ground", "is_claim_asked", "is_claimed"),
-    [("unreliable-data", False, True), ("moved-away", False, False), ("moved-away", True, True)],
-)
-def test_money_is_claimed_for_false_data_by_the_ground_or_the_request(
-    half_paid: Chain, ground: str, is_claim_asked: bool, is_claimed: bool
-) -> None:
-    reason = ReasonToStopBenefits(ground, date(2026, 4, 25), OFFICIAL)
-    assert is_money_claimed_for_false_data(half_paid.loaded, reason, is_claim_asked=is_claim_asked) == is_claimed
-    assert not is_money_claimed_for_false_data(Chain(grant_once(1000)).loaded, reason, is_claim_asked=is_claim_asked)

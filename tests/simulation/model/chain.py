@@ -123,7 +123,8 @@ class Chain:
     """The last of the `decisions` is in force. `unconfirmed` is what raises have added that await a second official.
 
     `undone` holds the stops that no longer apply although their report may stand, and `claiming` those that spare no
-    payment. `repaid` includes what was withheld, and `offset` is by how much withholding has lowered the bank's record.
+    payment. The `sparing` ones only end what is unpaid.
+    `repaid` includes what was withheld, and `offset` is by how much withholding has lowered the bank's record.
     `contested` has the stops, or the reduction, of each complaint. `late_stops` came while a one-time sum was in force.
     A refund is money for the `refund_slot`, which the latest repayment settled. The slot stays once there are
     `refund_write_offs`, which forgive a refund. The `refused_family` was above the poverty line. `forfeits` has what each
@@ -142,6 +143,7 @@ class Chain:
     quashed: set[Stop] = field(default_factory=set)
     quashed_reductions: set[Stop | str] = field(default_factory=set)
     claiming: set[Stop] = field(default_factory=set)
+    sparing: set[Stop] = field(default_factory=set)
     late_stops: set[Stop] = field(default_factory=set)
     case_by_stop: dict[Stop, str] = field(default_factory=dict)
     payments: dict[tuple[str, int], Payment] = field(default_factory=dict)
@@ -286,6 +288,8 @@ class Chain:
 
     def _find_spared(self, stop: Stop) -> Counter[date]:
         """Even a claiming stop spares the earlier months of a monthly predecessor."""
+        if stop in self.sparing:
+            return Counter({slot: total for slot, total in self.sent.items() if slot != REFUND})
         spared = Counter({slot: total for slot, total in self.sent.items() if ONCE < slot < stop.month})
         if ONCE not in self.granted:  # Those months are a monthly successor's own.
             spared.clear()
@@ -297,6 +301,10 @@ class Chain:
 
     def _find_gaps(self) -> tuple[Counter[date], Counter[date]]:
         """Return what each slot lacks and what it has in excess. Money that a successor moved fills the earliest slots."""
+        if sparing := self.stops & self.sparing:
+            lacking, excess = replace(self, stops=self.stops - sparing)._find_gaps()
+            since = min(map(self.find_first_stopped_month, sparing))
+            return Counter({slot: total for slot, total in lacking.items() if ONCE < slot < since}), excess
         sent = self.sent
         del sent[REFUND]
         lacking = self.retained - sent
@@ -389,13 +397,15 @@ class Chain:
             del payable[REFUND]
         return payable
 
-    def list_paid_slots(self) -> set[date]:
-        """They include those for which a successor has counted other money."""
-        return {*self.sent, *(self.retained - self._find_gaps()[0])} - {REFUND}
-
     def list_held_slots(self) -> set[date]:
         """A grant holds a slot while money for it is due or kept."""
-        return {*self.entitled, *(slot for slot in self._find_kept() if (slot == ONCE) == (ONCE in self.granted))}
+        unspared = replace(self, stops=self.stops - self.sparing)
+        spared = unspared.retained - unspared._find_gaps()[0] if self.sparing else ()
+        return {
+            *self.entitled,
+            *spared,
+            *(slot for slot in self._find_kept() if (slot == ONCE) == (ONCE in self.granted)),
+        }
 
     def _find_kept(self) -> Counter[date]:
         """A repayment settles a refund, then the latest slots of its own case, and what is forgiven last."""

@@ -84,7 +84,7 @@ class Ledger:
         for person, stop in self.reports:
             for chain in self._list_chains_of(person):
                 if chain.is_reached_by(stop) and not chain.was_paid_in_full_by(stop.day):
-                    chain.enter_stop(stop, may_claim=False)
+                    self._enter_stop(chain, stop, may_claim=False)
         for chain, before in earlier if fact.name != "grant" else ():  # A grant may correct a mistaken one.
             chain.let_write_offs_lapse(before)
 
@@ -215,6 +215,7 @@ class Ledger:
         self.cases[fact.case].promised_sum = chain.granted.total()
         if not chain.decisions:  # Its stops ended with a grant that was corrected to a refusal.
             chain.stops &= {REVOKED}
+            chain.sparing.clear()
         if chain.kind in law.RANKED_KINDS and not fact.body["after_complaint"]:
             self.cases[fact.case].ranked_sum = earlier.proposed_sum
 
@@ -314,34 +315,23 @@ class Ledger:
         self.reports.append((fact.body["number"], stop))
         for chain in self._list_chains_of(fact.body["number"]):
             chain.undone.discard(stop)
-            if chain.is_reached_by(stop) and self._needs_hearing(chain, stop):
-                raise Objection("paid money is claimed for false data without a hearing")
             if chain.is_reached_by(stop) and chain.is_claimed_by(stop):
-                chain.enter_stop(stop)
+                self._enter_stop(chain, stop)
 
     def stop(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
         stop = Stop(fact.get_date("since"), fact.body["ground"])
         if stop.ground == "death":
             self.report(replace(fact, body=fact.body | {"number": chain.applicant}))
-        elif self._needs_hearing(chain, stop):
-            day = fact.day if ONCE in chain.granted else law.add_months(max(chain.list_paid_slots()), 1)
-            chain.enter_stop(Stop(day, stop.ground), may_claim=False)
         elif chain.decisions and stop not in chain.quashed:
-            chain.enter_stop(stop)
+            self._enter_stop(chain, stop)
 
-    def _needs_hearing(self, chain: Chain, stop: Stop) -> bool:
-        """Claiming paid money for false data does. The people on a list are not heard."""
-        if not (self.policies.get("hearing") and stop.ground == law.CLAIMING_GROUND and chain.decisions):
-            return False
-        if chain.kind == "list" or stop in chain.stops:
-            return False
-        unstopped = replace(deepcopy(chain), stops=set())
-        stopped = deepcopy(unstopped)
-        stopped.enter_stop(stop)
-        return stopped.excess.total() > unstopped.excess.total() or any(
-            slot >= stop.month for slot in chain.list_paid_slots()
-        )
+    def _enter_stop(self, chain: Chain, stop: Stop, may_claim: bool = True) -> None:
+        """Claiming paid money for false data needs a hearing. The people on a list are not heard."""
+        needs_hearing = self.policies.get("hearing") and stop.ground == law.CLAIMING_GROUND and chain.kind != "list"
+        if needs_hearing and stop not in chain.stops:
+            chain.sparing.add(stop)
+        chain.enter_stop(stop, may_claim and stop not in chain.sparing)
 
     def lift(self, fact: Fact) -> None:
         """A mistake concerns the ground's latest report. If the ground has ended, all its reports go and the stops stay."""
@@ -416,7 +406,7 @@ class Ledger:
     def _remove_stops(self, chain: Chain, stops: set[Stop]) -> None:
         decider = self.build_decider(chain)
         before = chain.entitled
-        for holder in (chain.stops, chain.claiming, chain.late_stops, *chain.contested.values()):
+        for holder in (chain.stops, chain.claiming, chain.sparing, chain.late_stops, *chain.contested.values()):
             holder.difference_update(stops)
         if any(decider.is_taken(chain.decisions[-1], slot) for slot in chain.entitled.keys() - before.keys()):
             raise Objection("another grant has taken its place")

@@ -61,7 +61,10 @@ class EntitlementBalance:
         sent = self.unreturned_payments
         since = self.benefit_stopped_since
         stopped = [(part.month, part.sum - part.refund) for part in sent if self._is_stopped(part, self.stops)]
-        stopped += [(month, amount) for month, amount in self.withheld_sums.items() if since and month >= since]
+        claimed_since = min(
+            (stop.since for stop in self.stops if not self.stop_entries[stop].spares_paid), default=date.max
+        )
+        stopped += [(month, amount) for month, amount in self.withheld_sums.items() if month >= claimed_since]
         return CaseBalance(
             granted=self.granted_sums,
             decided=self.decided_sums,
@@ -69,6 +72,7 @@ class EntitlementBalance:
             is_one_time=self.gives.every is None,
             is_replaced=self.replaced_by is not None,
             stopped_since=since,
+            spared_until=claimed_since,
             paid=group_by_month(
                 [*((part.month, part.sum - part.refund) for part in sent), *self.withheld_sums.items()]
             ),
@@ -105,8 +109,9 @@ class EntitlementBalance:
     def voluntary_repayments(self) -> list[Repayment]:
         return [one for one in self.recorded_repayments if self.derive_forfeit_id(one.ordinal) in self.forfeits]
 
-    def has_repayment(self, amount: Decimal, on: date, reference: str) -> bool:
-        recorded = (one.reference for one in self.recorded_repayments if (one.sum, one.on) == (amount, on))
+    def has_repayment(self, amount: Decimal, on: date | None, reference: str) -> bool:
+        """Without `on`, any day matches."""
+        recorded = (one.reference for one in self.recorded_repayments if one.sum == amount and on in (None, one.on))
         return identify_bank_document(reference) in map(identify_bank_document, filter(None, recorded))
 
     def derive_forfeit_id(self, repayment: int) -> UUID:
@@ -178,7 +183,8 @@ class EntitlementBalance:
 
     def _is_stopped(self, payment: SentPayment, stops: Collection[PaymentStop]) -> bool:
         """Return whether a payment was made for a month in which the benefit was stopped by one of these stops."""
-        return any(payment.month >= s.since and payment.ordinal not in self.spared_payments[s] for s in stops)
+        claiming = (stop for stop in stops if not self.stop_entries[stop].spares_paid)
+        return any(payment.month >= s.since and payment.ordinal not in self.spared_payments[s] for s in claiming)
 
     def calculate_unpaid_sum_for_months(self, months: Collection[date]) -> Decimal:
         """Return the sum of the benefit that is still to be paid for these months."""
@@ -261,8 +267,10 @@ class EntitlementBalance:
     def stop_in_force(self) -> PaymentStop | None:
         """The stop that takes the most. Among equals, it is the one whose ground arose first, or else was entered first."""
 
-        def rank(stop: PaymentStop) -> tuple[date, bool, int, date]:
-            return stop.since, not self.stop_entries[stop].claims_paid_sum, len(self.spared_payments[stop]), stop.arose
+        def rank(stop: PaymentStop) -> tuple[bool, date, bool, int, date]:
+            entry = self.stop_entries[stop]
+            takes_less = entry.spares_paid and bool(self.balance.stopped)
+            return takes_less, stop.since, not entry.claims_paid_sum, len(self.spared_payments[stop]), stop.arose
 
         return min(self.stops, key=rank, default=None)
 

@@ -49,7 +49,7 @@ class CaseBalance:
     - `granted`: the sums in force, and `decided`: those of the decision, before any recalculation.
     - `refund_month`: the month with which a refund is paid.
     - `paid`: what was withheld, or was sent and has not come back. `refunded` is not part of it.
-    - `stopped`: the part of `paid` that a stop claims back.
+    - `stopped`: the part of `paid` that a stop claims back. The stopped months before `spared_until` keep their money.
     - `repaid`: what the recipient gave back, and `recovered`: what was withheld for this case's debt.
     - `voluntary`: the part of `repaid` that was not owed, and settles the earliest months.
     - `write_offs`: the most that is forgiven of each month's excess. `unclaimed` acts alike, but was never claimed.
@@ -64,6 +64,7 @@ class CaseBalance:
     is_one_time: bool = False
     is_replaced: bool = False
     stopped_since: date | None = None
+    spared_until: date | None = None
     paid: MonthlySums = field(default_factory=dict)
     stopped: MonthlySums = field(default_factory=dict)
     refunded: MonthlySums = field(default_factory=dict)
@@ -80,6 +81,11 @@ class CaseBalance:
     def select_running(self, sums: MonthlySums) -> dict[date, Decimal]:
         """Leave out the stopped months."""
         return {month: amount for month, amount in sums.items() if month < (self.stopped_since or date.max)}
+
+    def select_keeping(self, sums: MonthlySums) -> dict[date, Decimal]:
+        """Leave out the months whose money a stop claims."""
+        end = self.spared_until or self.stopped_since or date.max
+        return {month: amount for month, amount in sums.items() if month < end}
 
     @cached_property
     def entitled(self) -> MonthlySums:

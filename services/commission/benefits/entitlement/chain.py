@@ -61,7 +61,7 @@ class BenefitChain:
 
     def calculate_surplus(self, entitlement: Entitlement, repaid: Decimal) -> Decimal:
         """Return how much of a new repayment would be paid back. It first settles all debts, even those written off."""
-        if entitlement.annulled:
+        if entitlement.annulled:  # It may have been annulled while the repayment waited for its confirmation.
             return ZERO
         before = [one.balance for one in self.entitlements]
         after = [

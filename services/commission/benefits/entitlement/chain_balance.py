@@ -75,7 +75,7 @@ class _Room:
     def fill_earliest_months(self, placed: _Placed, sums: MonthlySums) -> None:
         """A stopped month takes only what a stop has spared, because a debt would vanish in it."""
         is_spared = placed.case.is_one_time or self.newest.is_one_time
-        counted = take(self.free if is_spared else self.newest.select_running(self.free), total(sums))
+        counted = take(self.free if is_spared else self.newest.select_keeping(self.free), total(sums))
         self._fill(placed, take(sums, total(counted)), counted)
 
     def fill_stopped_months(self, placed: _Placed) -> None:

@@ -23,9 +23,16 @@ def list_months_claimed_from_chain(
 
 
 def stop_entitlements(
-    chain: Sequence[Entitlement], reason: ReasonToStopBenefits, at: datetime, case: Case, *, claims_paid_sum: bool
+    chain: Sequence[Entitlement],
+    reason: ReasonToStopBenefits,
+    at: datetime,
+    case: Case,
+    *,
+    claims_paid_sum: bool,
+    spares_paid: bool = False,
 ) -> None:
     terms = _build_terms(chain, claims_paid_sum=claims_paid_sum)
+    terms["spares_paid"] = spares_paid
     terms["keeps_month"] = is_own_month_due(case, reason.ground, reason.since)
     for member in chain:
         member.stop_benefit(reason.ground, reason.since, reason.by, at, case.calendar.zone, **terms)
@@ -42,6 +49,7 @@ def copy_missing_stops(chain: Sequence[Entitlement], entitlement: Entitlement, a
         else:
             terms = {
                 "claims_paid_sum": entry.claims_paid_sum,
+                "spares_paid": entry.spares_paid,
                 "keeps_month": is_own_month_due(case, stop.ground, stop.arose),
             }
             entitlement.stop_benefit(stop.ground, stop.arose, entry.by, at, case.calendar.zone, **terms)

@@ -279,6 +279,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         claims_paid_sum: bool = False,
         counts_as_one_time: bool = False,
         keeps_month: bool = False,
+        spares_paid: bool = False,
     ) -> None:
         """Record a stop of this benefit's chain, unless it is already recorded. The chain decides whether it applies."""
         if not self.find_payment_stop(ground, arose):
@@ -288,14 +289,16 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
             stop = PaymentStop(self.calculate_benefit_stop_date(arose, keeps_month=keeps_month), ground, arose)
             alike = [other for other in self.ordinary_stops if other.ground == ground and other.since == stop.since]
             stop_id = self.stop_entries[alike[0]].id if alike else self._make_stop_id()
-            self._record_benefit_stopped(stop, by, at, spared, stop_id, claims_paid_sum, is_revocation=False)
+            self._record_benefit_stopped(
+                stop, by, at, spared, stop_id, claims_paid_sum, is_revocation=False, spares_paid=spares_paid
+            )
 
     def stop_for_revocation(self, ground: str, arose: date, by: UUID, at: datetime) -> None:
         """Record the stop that carries out a revocation, and claims all that was paid. No other stop may have its day."""
         if self.revocation_stop is None:
             stop = PaymentStop(self.calculate_benefit_stop_date(arose), ground, arose)
             self._record_benefit_stopped(
-                stop, by, at, (), self._make_stop_id(), claims_paid_sum=True, is_revocation=True
+                stop, by, at, (), self._make_stop_id(), claims_paid_sum=True, is_revocation=True, spares_paid=False
             )
 
     def restate_stop(self, stop: PaymentStop, spared: tuple[int, ...], at: datetime, *, keeps_month: bool) -> None:
@@ -626,13 +629,14 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         stop_id: UUID | None,
         claims_paid_sum: bool,
         is_revocation: bool,
+        spares_paid: bool,
     ) -> None:
         self.stops.append(stop)
         if is_revocation:
             self.revocation_stop = stop
         self.spared_payments[stop] = spared
         stop_id = stop_id or derive_stop_id(stop.ground, stop.since)
-        self.stop_entries[stop] = StopEntry(stop_id, by, at, claims_paid_sum, self.replaced_by is not None)
+        self.stop_entries[stop] = StopEntry(stop_id, by, at, claims_paid_sum, self.replaced_by is not None, spares_paid)
 
     @event(EntitlementEvents.StopRestated)
     def _record_stop_restated(

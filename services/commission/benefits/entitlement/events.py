@@ -319,6 +319,7 @@ class EntitlementEvents:
         is_revocation: bool = False
         stop_id: Annotated[UUID | None, Sensitive(None)] = None
         claims_paid_sum: Annotated[bool, Sensitive(False)] = False
+        spares_paid: Annotated[bool, Sensitive(False)] = False
 
     class StopRestated(Aggregate.Event, SensitiveModel):
         """A corrected decision gives another kind of benefit. These values replace those of `BenefitStopped`."""

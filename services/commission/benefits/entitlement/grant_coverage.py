@@ -10,6 +10,7 @@ from uuid import UUID
 from services.commission.benefits.entitlement.chain import iter_earlier_entitlements
 from services.commission.benefits.entitlement.claim import YearlyBenefitClaim
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.monthly_sums import cap, deduct
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.succession import find_earlier_entitlement
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
@@ -44,7 +45,9 @@ async def load_coverage(
     standing = entitlement.payment_status
     if entitlement.gives.every:  # Only the case that sent a month's money knows whether it was all given back.
         kept = (month for one in chain if one.gives.what == entitlement.gives.what for month in one.balance.unsettled)
-        standing = standing.model_copy(update={"kept": tuple(kept)})
+        balance = entitlement.balance
+        spared = deduct(balance.select_keeping(balance.received), balance.select_running(balance.received))
+        standing = standing.model_copy(update={"kept": (*kept, *cap(spared, balance.granted))})
     elif any(one.balance.unsettled for one in chain if not one.gives.every):  # It may have been sent for another month.
         standing = standing.model_copy(update={"kept": (entitlement.gives.first,)})
     elif not is_spared:  # What is owed for an earlier case's monthly benefit does not hold this one.

@@ -164,7 +164,7 @@ class PaymentAwaitsCheckOfReturn(Refused):
 
 
 class RepaymentAlreadyRecorded(Refused):
-    """A repayment with the same sum, day and reference is already recorded."""
+    """The recipient has a repayment with the same sum, day and reference. For a surplus, the day may differ."""
 
     status = 422
     field = "/reference"
@@ -259,6 +259,16 @@ class RepaymentExceedsDebt(Refused, code="returned-too-much"):
     param_names = ("owed", "surplus")
 
 
+class DebtIsInAnotherCase(Refused):
+    """Nothing is owed under this application, but the recipient owes money in the case `number`. Record it there."""
+
+    param_names = ("number",)
+
+
+class NothingGrantedToRepay(Refused):
+    """The case's grant was annulled, so it can hold no repayment."""
+
+
 class SurplusNeedsReference(Refused):
     """A repayment of more than is owed sends money out, so it needs the number of the bank's document."""
 
@@ -317,9 +327,7 @@ class PaidSumNotClaimable(Refused):
 
 
 class ClaimNeedsHearing(Refused):
-    """Under the policy `hearing`, only a revocation or a demand claims paid money in the case `number` for false data."""
-
-    param_names = ("number",)
+    """Under the policy `hearing`, only a revocation or a demand claims paid money for false data. Nothing is unpaid."""
 
 
 class UnknownStop(BenefitStopReasonNotRecorded, code="unknown-stop"):

@@ -10,6 +10,7 @@ from services.commission.benefits.entitlement.forfeits import lift_forfeit_in_ch
 from services.commission.benefits.entitlement.monthly_sums import ZERO
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payment_handlers import (
+    load_entitlement_with_case,
     open_entitlement_for_update,
     require_money_sent_by,
     resolve_day_money_came,
@@ -17,10 +18,15 @@ from services.commission.benefits.entitlement.payment_handlers import (
 )
 from services.commission.benefits.entitlement.refusals import (
     ApplicantNotNotifiedYet,
+    DebtIsInAnotherCase,
+    NothingGrantedToRepay,
     RepaymentAlreadyRecorded,
     RepaymentExceedsDebt,
     SurplusNeedsReference,
 )
+from services.commission.benefits.entitlement.updates import load_benefit_recipients
+from shared.case.loading import load_case
+from shared.case.money.bank_documents import identify_bank_document
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
@@ -33,16 +39,18 @@ async def record_repayment(
         chain = await load_chain(work, case, entitlement)
         payers = [entitlement, *[earlier async for _, earlier in iter_earlier_entitlements(work, case)]]
         require_money_sent_by(case, on, (payment for payer in payers for payment in payer.unreturned_payments))
-        if command.reference and any(
-            one.has_repayment(command.sum, on, command.reference) for one in chain.entitlements
-        ):
+        benefits = await _load_benefits_of_recipient(work, chain, entitlement)
+        exceeds_debt = not command.voluntary and command.sum > entitlement.overpaid_amount
+        day = None if exceeds_debt else on  # A document that was entered on another day must not be paid back.
+        if command.reference and any(one.has_repayment(command.sum, day, command.reference) for one in benefits):
             raise RepaymentAlreadyRecorded
         surplus = ZERO
         if command.voluntary:
             kept = ZERO if entitlement.replaced_by or entitlement.share else chain.kept_sum
             require_may_give_back(case, command.sum, kept, sum((one.overpaid_amount for one in payers), ZERO))
-        elif command.sum > entitlement.overpaid_amount:
+        elif exceeds_debt:
             surplus = _require_surplus_confirmed(chain, entitlement, command)
+            await _require_no_debt_elsewhere(work, chain, benefits)
         if (command.voluntary or surplus) and not (case.progress.ended or entitlement.share):
             raise ApplicantNotNotifiedYet  # A correction of the decision would annul the benefit that holds the money.
         reference = wrap_reference(case, entitlement, command.reference)
@@ -52,14 +60,38 @@ async def record_repayment(
     return str(key)
 
 
+async def _load_benefits_of_recipient(
+    work: UnitOfWork, chain: BenefitChain, entitlement: Entitlement
+) -> list[Entitlement]:
+    """Return the chain's benefits, and those of the person's other applications to this provider."""
+    case = chain.case
+    keys: set[UUID] = set()
+    if (mark := case.registered.applicant.mark) and not entitlement.share:
+        keys = (await load_benefit_recipients(work, case.registered.provider, [mark]))[mark].applications
+    others = [
+        await load_entitlement_with_case(work, key) for key in sorted(keys - {one.key for one in chain.entitlements})
+    ]
+    return [*chain.entitlements, *(one for other, one in others if not other.is_erased)]
+
+
+async def _require_no_debt_elsewhere(work: UnitOfWork, chain: BenefitChain, benefits: list[Entitlement]) -> None:
+    """Money for another application's debt would be paid back here, while that debt stayed."""
+    debtor = next((one for one in benefits if one.overpaid_amount), None)
+    if debtor and debtor not in chain.entitlements:
+        raise DebtIsInAnotherCase(number=(await load_case(work, debtor.application)).registered.number)
+
+
 def _require_surplus_confirmed(
     chain: BenefitChain, entitlement: Entitlement, command: RecordOverpaymentRepayment
 ) -> Decimal:
     """Return what will be paid back."""
+    if entitlement.annulled:
+        raise NothingGrantedToRepay
     surplus = chain.calculate_surplus(entitlement, command.sum)
-    if entitlement.annulled or not command.surplus_confirmed:
-        raise RepaymentExceedsDebt(owed=f"{entitlement.overpaid_amount:.2f}", surplus=f"{surplus:.2f}")
-    if not command.reference:
+    if not command.surplus_confirmed:
+        owed = sum(one.overpaid_amount for one in chain.entitlements)
+        raise RepaymentExceedsDebt(owed=f"{owed:.2f}", surplus=f"{surplus:.2f}")
+    if not identify_bank_document(command.reference):
         raise SurplusNeedsReference
     return surplus
 

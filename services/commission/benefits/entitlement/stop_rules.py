@@ -1,11 +1,17 @@
 """Says whether a circumstance stops a chain of benefits, and whether it claims a paid sum back."""
 
 from services.commission.benefits.entitlement.chain import BenefitChain
-from services.commission.benefits.entitlement.chain_stops import list_months_claimed_from_chain
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
 from shared.case.case import Case
+from shared.case.policies import Policy, load_policies
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import Stop
-from shared.procedure.general_law import is_ground_of_revocation, is_paid_sum_claimed, list_grounds_open_to_claim
+from shared.procedure.general_law import (
+    find_revocation_rule,
+    is_ground_of_revocation,
+    is_paid_sum_claimed,
+    list_grounds_open_to_claim,
+)
 
 
 def find_stop_ground(case: Case, code: str) -> Stop | None:
@@ -28,24 +34,19 @@ def is_paid_sum_claimed_by(
     return is_claiming and chain.has_sent_one_time_sum_by(circumstance.since)
 
 
-def is_money_claimed_for_false_data(
-    chain: BenefitChain, circumstance: ReasonToStopBenefits, *, is_claim_asked: bool = False
-) -> bool:
-    """Return whether a new stop would claim any paid money for false data.
+async def does_claim_need_hearing(work: UnitOfWork, case: Case, code: str, *, is_claim_asked: bool = False) -> bool:
+    """Return whether a stop on this ground must spare paid money, because only the head claims it, after a hearing.
 
-    That is the general law's ground of a revocation, and any temporary one on which the act or the executor claims a
-    paid sum.
+    That concerns false data: the general law's ground of a revocation, and any temporary ground on which the act or the
+    executor claims a paid sum. A person on a list of recipients has no case in which to be heard.
     """
-    ground = find_stop_ground(chain.case, circumstance.ground)
-    if ground is None or ground.for_good or chain.ends_before(circumstance.ground, circumstance.since):
+    ground = find_stop_ground(case, code)
+    if ground is None or ground.for_good or case.procedure.people:
         return False
-    if not (is_claim_asked or is_paid_sum_claimed(ground) or is_ground_of_revocation(ground.code)):
+    if not (is_claim_asked or is_paid_sum_claimed(ground) or is_ground_of_revocation(code)):
         return False
-    newest = chain.entitlements[-1]
-    if newest.gives.every and any(month >= circumstance.since.replace(day=1) for month in newest.chain_share.earlier):
-        return True  # An earlier case's money may count for later months than it was sent for.
-    claims = is_paid_sum_claimed_by(chain, circumstance, is_claim_asked=is_claim_asked)
-    return bool(list_months_claimed_from_chain(chain.entitlements, circumstance, chain.case, claims_paid_sum=claims))
+    is_law_known = find_revocation_rule(case.calendar.to_local_date(work.now)) is not None
+    return is_law_known and (await load_policies(work)).is_on(Policy.HEARING, case.registered.provider)
 
 
 def is_chain_stopped_by(

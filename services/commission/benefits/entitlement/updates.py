@@ -18,7 +18,11 @@ from services.commission.benefits.entitlement.erasures import hide_benefit_stop_
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.benefits.entitlement.refusals import PaymentAwaitsCheckOfReturn
-from services.commission.benefits.entitlement.stop_rules import find_stop_ground, is_chain_stopped_by
+from services.commission.benefits.entitlement.stop_rules import (
+    does_claim_need_hearing,
+    find_stop_ground,
+    is_chain_stopped_by,
+)
 from services.commission.benefits.entitlement.unconfirmed_raises import find_unconfirmed_raise
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
 from shared.case.case import Case
@@ -147,13 +151,20 @@ async def prepare_for_payment(work: UnitOfWork, case: Case, entitlement: Entitle
 
 
 async def stop_chain(
-    work: UnitOfWork, chain: BenefitChain, reason: ReasonToStopBenefits, *, claims_paid_sum: bool = False
+    work: UnitOfWork,
+    chain: BenefitChain,
+    reason: ReasonToStopBenefits,
+    *,
+    claims_paid_sum: bool = False,
+    is_heard: bool = False,
 ) -> None:
     """Stop every benefit of a chain. With `claims_paid_sum`, even a one-time sum that was paid in time is owed."""
-    members = chain.entitlements
-    claimed = list_months_claimed_from_chain(members, reason, chain.case, claims_paid_sum=claims_paid_sum)
+    members, case = chain.entitlements, chain.case
+    spares = not is_heard and await does_claim_need_hearing(work, case, reason.ground, is_claim_asked=claims_paid_sum)
+    claims = claims_paid_sum and not spares
+    claimed = () if spares else list_months_claimed_from_chain(members, reason, case, claims_paid_sum=claims)
     async with save_entitlement_and_budget_on_exit(work, members[-1], new_debt_months=claimed):
-        stop_entitlements(members, reason, work.now, chain.case, claims_paid_sum=claims_paid_sum)
+        stop_entitlements(members, reason, work.now, case, claims_paid_sum=claims, spares_paid=spares)
 
 
 async def apply_reasons_to_stop_benefit(

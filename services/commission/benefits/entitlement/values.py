@@ -137,7 +137,8 @@ class StopEntry(NamedTuple):
     """Who entered a `PaymentStop`, and the `id` of the decision that a complaint contests.
 
     Reports of one ground that stop the benefit from the same day are one decision, because the recipient cannot tell them
-    apart. A stop `follows_hand_over` if a successor's benefit had already replaced this one.
+    apart. A stop `follows_hand_over` if a successor's benefit had already replaced this one. One that
+    `spares_paid` only ends what is unpaid.
     """
 
     id: UUID
@@ -145,6 +146,7 @@ class StopEntry(NamedTuple):
     at: datetime
     claims_paid_sum: bool
     follows_hand_over: bool
+    spares_paid: bool
 
 
 BLANK_PAYMENT_STOP = PaymentStop(date.min, "", date.min)

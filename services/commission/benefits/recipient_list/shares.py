@@ -10,9 +10,7 @@ from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits, RecipientListMembership
-from services.commission.benefits.entitlement.refusals import ClaimNeedsHearing
 from services.commission.benefits.entitlement.stop_rules import is_chain_stopped_by, is_paid_sum_claimed_by
-from services.commission.benefits.entitlement.unheard_claims import does_claim_need_hearing
 from services.commission.benefits.entitlement.updates import stop_chain
 from services.commission.benefits.entitlement.values import RecipientListPersonEntry
 from services.commission.benefits.recipient_list.domain import RecipientListPayment
@@ -81,8 +79,6 @@ async def stop_benefit_for_recorded_reasons(
             payment.exclude_person_from_payment(entitlement.share.of.person)
             work.save_aggregate(payment)
     for circumstance in applicable:
-        if await does_claim_need_hearing(work, chain, circumstance):
-            raise ClaimNeedsHearing(number=case.registered.number)
         await stop_chain(work, chain, circumstance, claims_paid_sum=claims[circumstance])
     return bool(applicable)
 

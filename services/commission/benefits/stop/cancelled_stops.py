@@ -67,7 +67,8 @@ async def _undo_replaced_stop(
     case, entitlement = await load_entitlement_with_case(work, application)
     is_only_for_chain = await is_confirmation_required(work, case.registered.provider)
     reports = entitlement.list_reports_of_stop(get_stop_id(quashed))
-    is_replaced = any(other not in reports and other.since <= quashed.since for other in entitlement.ordinary_stops)
+    others = [stop for stop in entitlement.ordinary_stops if stop not in reports]
+    is_replaced = any(other.since <= quashed.since or other == entitlement.stop_in_force for other in others)
     for stop in reports if is_replaced else ():
         if quashed.stop or entitlement.stop_entries[stop].at <= complaint.decisions[-1].happened_at:
             mistake = ReasonToStopBenefits(stop.ground, stop.arose, by)

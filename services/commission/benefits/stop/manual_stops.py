@@ -6,7 +6,8 @@ A permanent ground, such as death, applies to the person. It has the same effect
 from datetime import timedelta
 from uuid import UUID
 
-from services.commission.benefits.entitlement.chain import load_chain
+from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
+from services.commission.benefits.entitlement.chain_stops import list_months_claimed_from_chain
 from services.commission.benefits.entitlement.commands import ResumePayments, StopPayments
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_for_executor
@@ -16,17 +17,18 @@ from services.commission.benefits.entitlement.refusals import (
     BenefitEndsBeforeStopDate,
     BenefitStopDateInFuture,
     BenefitStopReasonNotRecorded,
+    ClaimNeedsHearing,
     DateTooLongBeforeApplication,
     PaidSumNotClaimable,
     StopWasQuashed,
     UnknownStop,
 )
 from services.commission.benefits.entitlement.stop_rules import (
+    does_claim_need_hearing,
     find_stop_ground,
     is_paid_sum_claimed_by,
     list_codes_open_to_claim,
 )
-from services.commission.benefits.entitlement.unheard_claims import does_claim_need_hearing, spare_paid_money
 from services.commission.benefits.entitlement.updates import (
     get_payee_pseudonym,
     load_benefit_recipients,
@@ -70,13 +72,14 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
     if entitlement.annulled:
         raise BenefitEndsBeforeStopDate
     chain, rows_before = await load_chain(work, case, entitlement), len(work.pending_rows)
+    if chain.was_stop_quashed(command.ground, command.since):
+        raise StopWasQuashed
     reason = ReasonToStopBenefits(command.ground, command.since, acting.account)
     claims = is_paid_sum_claimed_by(chain, reason, is_claim_asked=command.claims_paid_sum)
-    if await does_claim_need_hearing(work, chain, reason, is_claim_asked=command.claims_paid_sum):
-        reason = spare_paid_money(chain, reason, case.calendar.to_local_date(work.now))
-        claims = False
-    if any(chain.was_stop_quashed(command.ground, since) for since in (command.since, reason.since)):
-        raise StopWasQuashed
+    if _would_only_claim(chain, reason, claims_paid_sum=claims) and await does_claim_need_hearing(
+        work, case, command.ground, is_claim_asked=claims
+    ):
+        raise ClaimNeedsHearing
     if ground.for_good:
         await stop_benefit_for_recorded_reasons(work, case, entitlement, [reason])
     elif not chain.ends_before(command.ground, command.since):
@@ -84,9 +87,15 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
     if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground):
         await stop_all_entitlements(work, recipient, reason)
     if len(work.pending_rows) == rows_before:
-        same = entitlement.find_payment_stop(command.ground, reason.since)
+        same = entitlement.find_payment_stop(command.ground, command.since)
         raise BenefitAlreadyStopped(since=same.since) if same else BenefitEndsBeforeStopDate
     return str(key)
+
+
+def _would_only_claim(chain: BenefitChain, reason: ReasonToStopBenefits, *, claims_paid_sum: bool) -> bool:
+    """Return whether the stop would claim money, and nothing is left to pay."""
+    claimed = list_months_claimed_from_chain(chain.entitlements, reason, chain.case, claims_paid_sum=claims_paid_sum)
+    return bool(claimed) and not chain.entitlements[-1].balance.unpaid
 
 
 async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: ResumePayments) -> str:

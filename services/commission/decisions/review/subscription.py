@@ -17,6 +17,7 @@ from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.sequential import PAUSE_BETWEEN_BATCHES_SECONDS, CheckpointWatcher, find_newest_position
 from shared.kernel.store.event_store import EventStorePosition
+from shared.kernel.store.restore_guard import RestoredBehind
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
 from shared.kernel.subscriptions.subscription import (
@@ -120,7 +121,8 @@ class ReviewList:
         for page in split_into_chunks(sorted(subjects)):
             rows, holds, changes = await self._project(page)
             if changes:
-                await self.node.execute_command(partial(deadlines.record_changes, changes=changes), SYSTEM_ACTOR)
+                with suppress(RestoredBehind):  # The list must work while a restore is being repaired.
+                    await self.node.execute_command(partial(deadlines.record_changes, changes=changes), SYSTEM_ACTOR)
             if not (rows or holds or await self.store.pool.fetchval(projections.IS_ANY_STORED_SQL, self.name, page)):
                 continue
             async with self.store.pool.acquire() as connection, connection.transaction():

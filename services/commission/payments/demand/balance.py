@@ -27,7 +27,7 @@ async def apply_demand(work: UnitOfWork, case: Case, demand: Demand) -> None:
     if case.procedure.gives:
         chain = await load_chain(work, case)
         if (stop := _find_stop(demand, by)) and is_chain_stopped_by(chain, stop):
-            await stop_chain(work, chain, stop)
+            await stop_chain(work, chain, stop, is_heard=True)
         amount = await forfeit_from_benefit(work, chain, demand.id, demand.sum, by)
     else:
         amount = await forfeit_from_contracts(work, case, demand.id, demand.sum, by)

@@ -134,7 +134,9 @@ def differs_from_register(sources: Sources, subject: str, entries: Sequence[Entr
         entitled = max(Decimal(granted) - demanded - sum(map(get_sum_given_back, cases)), ZERO)
         return _differs_after_rebalancing(sources, subject, entries, entitled)
     states = _iter_states_with_whole_grant(sources, subject, cases, entries)
-    return any(_add_up(state, FIGURES["committed"]) != Decimal(granted) for state in states)
+    # Nothing was owed at these moments, so a repayment is a surplus that is committed again.
+    sums = (_add_up(state, FIGURES["committed"]) - _add_up(state, FIGURES["repaid"]) for state in states)
+    return any(committed != Decimal(granted) for committed in sums)
 
 
 def _is_more_than_refund_due(entries: Sequence[Entry]) -> bool:

@@ -197,7 +197,7 @@ def _offer_repayment_commands(chain: BenefitChain, entitlement: Entitlement) -> 
             CandidateCommand("record-return", api.record_repayment, path_params)
             if entitlement.overpaid_amount
             else CandidateCommand("record-surplus", api.record_repayment, path_params),
-            example={"sum": "0.01", "reference": "–", "surplus_confirmed": True},
+            example={"sum": "0.01", "reference": "0", "surplus_confirmed": True},
             example_refusals=(RepaymentAlreadyRecorded,),
             schema=reference | question,
             omitted_fields=("voluntary",),
