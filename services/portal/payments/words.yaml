@@ -82,17 +82,17 @@ balance-withholds:
   ru: "Невозвращённый долг удерживается из следующих выплат этой помощи, в том числе по новому заявлению."
   en: "A debt that is not repaid is withheld from the next payments of this benefit, also under a new application."
 balance-hold-undelivered:
-  kk: "Борыш туралы хабарлама тапсырылмайынша, ол ұсталмайды."
-  ru: "Долг не удерживается, пока уведомление о нём не вручено."
-  en: "The debt is not withheld until its notice has been delivered."
+  kk: "Борыш келесі төлемдерден ол туралы хабарлама тапсырылғаннан кейін ғана ұсталады."
+  ru: "Долг удержат из следующих выплат только после вручения уведомления о нём."
+  en: "The debt is withheld from the next payments only after its notice has been delivered."
 balance-hold-early-decision:
   kk: "Мерзімінен бұрын қабылданған шешімді басшы қарамайынша, борыш ұсталмайды."
   ru: "Долг не удерживается, пока руководитель не рассмотрит решение, принятое раньше срока."
   en: "The debt is not withheld until the head has reviewed a decision that came too early."
 balance-hold-time-to-repay:
-  kk: "Талап етілген сома оны қайтару мерзімі өтпейінше ұсталмайды."
-  ru: "Затребованная сумма не удерживается, пока не истёк срок её возврата."
-  en: "A demanded sum is not withheld until the time to repay it has run."
+  kk: "Қайтарылмаған борыш келесі төлемдерден ұсталады, ал талап етілген сома – оны қайтару мерзімі өткеннен кейін ғана."
+  ru: "Невозвращённый долг удерживается из следующих выплат, а затребованная сумма – только после срока её возврата."
+  en: "A debt that is not repaid is withheld from the next payments, but a demanded sum only after its time to repay."
 balance-how:
   kk: "«Өтелді» – алушы қайтарған немесе кейінгі төлемдерден ұсталған ақша."
   ru: "«Погашено» – деньги, которые получатель вернул или которые удержаны из следующих выплат."

@@ -1,5 +1,6 @@
 """Derives a case's payment order from its integration events."""
 
+from decimal import Decimal
 from typing import NamedTuple
 
 from shared.case.case import Case
@@ -63,13 +64,19 @@ def find_latest_news_of_contract_money(
 
 
 def is_contract_money_on_its_way(case: Case) -> bool:
-    """Return whether the contract's sum is ordered, and nobody has reported what became of it."""
+    """Return whether the contract's sum or a refund is ordered, and nobody has reported what became of it."""
     match find_latest_news_of_contract_money(case):
         case None:
             return bool(case.get_latest_event(ContractSigned) and find_payment_order_of_case(case))
-        case ContractBalanceChanged(outcome=None, task=None):
-            return True
+        case ContractBalanceChanged(task=None) as news:
+            return news.outcome is None or _has_open_refund(news)
     return False
+
+
+def _has_open_refund(news: ContractBalanceChanged) -> bool:
+    """`outcome` is that of the paid order, so only the sums tell of a later one. An erasure blanks them."""
+    committed, due, paid, repaid = (Decimal(one or 0) for one in (news.committed, news.due, news.paid, news.repaid))
+    return committed - due > paid - repaid
 
 
 def find_contract_task(case: Case) -> ContractTask | None:

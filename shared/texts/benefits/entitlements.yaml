@@ -354,8 +354,8 @@ problems:
       ru: Проверьте день. Если правила сохраняют месяц основания, то основание в последнем месяце ничего не прекращает.
       en: Check the day. If the rules keep a ground's own month due, a ground in the last month stops nothing.
   returned-too-much:
-    title: {kk: Артық төленгені бұдан аз, ru: Излишне выплачено меньше, en: The repayment is larger than the amount owed}
-    detail: {kk: "Қайтарылуға тиісі: {owed:money} теңге. Алушыға кері төленетіні: {surplus:money} теңге.", ru: "Осталось вернуть: {owed:money} тенге. Получателю выплатят обратно {surplus:money} тенге.", en: "Still owed: {owed:money} tenge. {surplus:money} tenge would be paid back."}
+    title: {kk: Сома борыштан көп, ru: Сумма больше долга, en: The repayment is larger than the amount owed}
+    detail: {kk: "Борыш: {owed:money} теңге. Алушыға кері төленетіні: {surplus:money} теңге.", ru: "Долг: {owed:money} тенге. Получателю выплатят обратно {surplus:money} тенге.", en: "Still owed: {owed:money} tenge. {surplus:money} tenge would be paid back."}
     fix: {kk: "Соманы банк құжатымен салыстырыңыз. Дұрыс болса, растаңыз.", ru: "Сверьте сумму с документом банка. Если она верна, подтвердите её.", en: "Compare the sum with the bank's document. If it is right, confirm it."}
   debt-is-in-another-case:
     title: {kk: "Алушының борышы басқа істе", ru: "Долг получателя числится в другом деле", en: "The recipient's debt is in another case"}
@@ -364,6 +364,10 @@ problems:
   nothing-granted-to-repay:
     title: {kk: "Бұл істе тағайындау жойылған", ru: "В этом деле назначение отменено", en: "The grant in this case was annulled"}
     fix: {kk: "Қайтаруды ақша төленген істе жазыңыз.", ru: "Запишите возврат в деле, по которому выплатили деньги.", en: "Record the repayment in the case that paid the money."}
+  debt-was-open:
+    title: {kk: "Ол күні алушының борышы болған, кейін ол ұсталды", ru: "В этот день у получателя был долг, который потом удержали", en: "On that day the recipient had a debt, which was withheld later"}
+    detail: {kk: "Борыш: {owed:money} теңге.", ru: "Долг составлял {owed:money} тенге.", en: "The debt was {owed:money} tenge."}
+    fix: {kk: "Ақшаны ерікті қайтару ретінде емес, борышқа түскен ақша ретінде жазыңыз: артығы кері төленеді.", ru: "Запишите деньги не как добровольный возврат, а как поступление в счёт долга или сверх него: излишек выплатят обратно.", en: "Record the money as a repayment, or as money that was not owed, so that the surplus is paid back."}
   surplus-needs-reference:
     title: {kk: "Артық сома банк құжатынсыз жазылмайды", ru: "Излишек нельзя записать без документа банка", en: "A surplus needs the bank's document"}
     fix: {kk: "Оның нөмірін көрсетіңіз.", ru: "Укажите его номер.", en: "Enter its number."}

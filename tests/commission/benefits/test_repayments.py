@@ -41,6 +41,7 @@ async def test_repayment_of_a_withheld_debt_is_paid_back(district: District, ind
     assert await district.issue_pay_list() == [(0, "200.00")]
     offered = await district.office.get_json(EXECUTOR, f"/entitlements/{indebted}/commands")
     assert "record-surplus" in [command["name"] for command in offered if not command["blocked"]]
+    assert await post(district, indebted, "returns", sum="150", on="2016-05-19", voluntary=True) == "debt-was-open"
     assert await post(district, indebted, "returns", sum="150", on="2016-05-19", **CONFIRMED) is None
     assert await pay_until_june(district) == ["550.00"]
     assert await read_totals(district) == {"committed": 1350, "sent": 1350, "repaid": 150}
@@ -104,3 +105,20 @@ async def test_money_for_a_debt_is_not_paid_back_under_another_application(distr
     assert await post(district, first, "returns", sum="600", **CONFIRMED) is None
     district.set_date(5, 22)
     assert await post(district, second, "returns", sum="600", **CONFIRMED) == "repayment-already-recorded"
+
+
+async def test_pay_list_does_not_block_a_waiting_repayment(district: District, indebted: UUID) -> None:
+    await set_policy(district, "four-eyes", on=True)
+    assert await post(district, indebted, "returns", sum="200", reference="17") is None
+    await set_policy(district, "four-eyes", on=False)
+    assert await pay_until_june(district) == ["600.00"]
+    [request] = await get_waiting_paths(district)
+    await district.office.post_ok(HEAD, f"{request}/approval")
+    assert await pay_until_june(district) == ["200.00"]
+
+
+async def test_review_keeps_a_cancelled_surplus(district: District, indebted: UUID) -> None:
+    assert await post(district, indebted, "returns", sum="250", **CONFIRMED) is None
+    assert await post(district, indebted, "returns/undone", reason="-") is None
+    [finding] = (await district.office.get_json(HEAD, f"{district.payments_path}/review"))["surpluses"]
+    assert [(one["surplus"], one["is_cancelled"]) for one in finding["repayments"]] == [("50.00", True)]

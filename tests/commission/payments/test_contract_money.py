@@ -209,10 +209,14 @@ class TestEntries:
         assert [one["params"]["surplus"] for one in messages if one["template"] == "money-returned"] == ["100"]
         await signed.set_account(IBAN)
         await signed.confirm()
+        await signed.office.wait_until_processed()
+        assert (await signed.office.get_json(HEAD, signed.payments_path))["ordered_contracts"] == 1
         await signed.report("paid", 2)
         assert await signed.get_money("paid", "repaid", "due", "task") == ("600100.00", "600100.00", ZERO, None)
         assert await signed.get_reserved() == ZERO
-        [finding] = (await signed.office.get_json(HEAD, f"{signed.payments_path}/review"))["surpluses"]
+        review = await signed.office.get_json(HEAD, f"{signed.payments_path}/review")
+        assert review["repeated_payments"] == []
+        [finding] = review["surpluses"]
         assert [(one["sum"], one["surplus"]) for one in finding["repayments"]] == [("600100.00", "100.00")]
 
     @pytest.mark.parametrize("by_official", [True, False])

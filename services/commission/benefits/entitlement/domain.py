@@ -110,6 +110,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         self.withheld_sums = {}
         self.withheld_by_budget = {}
         self.recovered_amount = ZERO
+        self.repayments_with_surplus: list[Repayment] = []  # also those that were cancelled
         self.write_offs = {}
         self.write_off_count = 0
         self.forfeits = {}
@@ -676,6 +677,8 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
             self.repayment_count, Decimal(sum), on, text, at, settles_earliest_months, surplus, by
         )
         self.recorded_repayments.append(self.last_repayment)
+        if surplus:
+            self.repayments_with_surplus.append(self.last_repayment)
 
     @event(EntitlementEvents.RepaymentCancelled)
     def _record_repayment_cancelled(self, reason: Personal, by: UUID, at: datetime, ordinal: int | None) -> None:

@@ -265,6 +265,14 @@ class DebtIsInAnotherCase(Refused):
     param_names = ("number",)
 
 
+class DebtWasOpen(Refused):
+    """The money is no voluntary return, because `owed` tenge were owed when it came, and were withheld afterwards."""
+
+    status = 422
+    field = "/on"
+    param_names = ("owed",)
+
+
 class NothingGrantedToRepay(Refused):
     """The case's grant was annulled, so it can hold no repayment."""
 

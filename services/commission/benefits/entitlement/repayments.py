@@ -1,8 +1,10 @@
 """Records what a recipient has paid to the office, and cancels such a record."""
 
+from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
+from services.commission.benefits.confirmation.handlers import get_confirming_official
 from services.commission.benefits.entitlement.chain import BenefitChain, iter_earlier_entitlements, load_chain
 from services.commission.benefits.entitlement.commands import CancelLastRepayment, RecordOverpaymentRepayment
 from services.commission.benefits.entitlement.domain import Entitlement
@@ -19,14 +21,18 @@ from services.commission.benefits.entitlement.payment_handlers import (
 from services.commission.benefits.entitlement.refusals import (
     ApplicantNotNotifiedYet,
     DebtIsInAnotherCase,
+    DebtWasOpen,
     NothingGrantedToRepay,
     RepaymentAlreadyRecorded,
     RepaymentExceedsDebt,
     SurplusNeedsReference,
 )
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
+from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.bank_documents import identify_bank_document
+from shared.case.money.payment_status import calculate_payment_status
+from shared.contracts.money import BenefitEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
@@ -48,8 +54,9 @@ async def record_repayment(
         if command.voluntary:
             kept = ZERO if entitlement.replaced_by or entitlement.share else chain.kept_sum
             require_may_give_back(case, command.sum, kept, sum((one.overpaid_amount for one in payers), ZERO))
+            _require_no_debt_withheld_since(case, entitlement, on)
         elif exceeds_debt:
-            surplus = _require_surplus_confirmed(chain, entitlement, command)
+            surplus = _require_surplus_confirmed(acting, chain, entitlement, command)
             await _require_no_debt_elsewhere(work, chain, benefits)
         if (command.voluntary or surplus) and not (case.progress.ended or entitlement.share):
             raise ApplicantNotNotifiedYet  # A correction of the decision would annul the benefit that holds the money.
@@ -74,6 +81,18 @@ async def _load_benefits_of_recipient(
     return [*chain.entitlements, *(one for other, one in others if not other.is_erased)]
 
 
+def _require_no_debt_withheld_since(case: Case, entitlement: Entitlement, day: date) -> None:
+    """Money that came while a debt was open was meant for it. As a voluntary return, it would not be paid back."""
+    earlier = case.copy_with_events(
+        event
+        for event in case.events.values()
+        if not isinstance(event.body, BenefitEvent) or case.calendar.to_local_date(event.at) <= day
+    )
+    then = calculate_payment_status(earlier, entitlement.gives)
+    if Decimal(then.owed) and entitlement.recovered_amount > Decimal(then.withheld):
+        raise DebtWasOpen(owed=then.owed)
+
+
 async def _require_no_debt_elsewhere(work: UnitOfWork, chain: BenefitChain, benefits: list[Entitlement]) -> None:
     """Money for another application's debt would be paid back here, while that debt stayed."""
     debtor = next((one for one in benefits if one.overpaid_amount), None)
@@ -82,13 +101,13 @@ async def _require_no_debt_elsewhere(work: UnitOfWork, chain: BenefitChain, bene
 
 
 def _require_surplus_confirmed(
-    chain: BenefitChain, entitlement: Entitlement, command: RecordOverpaymentRepayment
+    acting: ActorContext, chain: BenefitChain, entitlement: Entitlement, command: RecordOverpaymentRepayment
 ) -> Decimal:
-    """Return what will be paid back."""
+    """Return what will be paid back. A second official sees and confirms a surplus that arose while the entry waited."""
     if entitlement.annulled:
         raise NothingGrantedToRepay
     surplus = chain.calculate_surplus(entitlement, command.sum)
-    if not command.surplus_confirmed:
+    if not (command.surplus_confirmed or get_confirming_official(acting)):
         owed = sum(one.overpaid_amount for one in chain.entitlements)
         raise RepaymentExceedsDebt(owed=f"{owed:.2f}", surplus=f"{surplus:.2f}")
     if not identify_bank_document(command.reference):

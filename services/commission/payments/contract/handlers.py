@@ -4,6 +4,7 @@ from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
+from services.commission.benefits.confirmation.handlers import get_confirming_official
 from services.commission.benefits.entitlement.forfeits import require_may_give_back
 from services.commission.benefits.entitlement.payment_handlers import authorize_caller_as_executor
 from services.commission.benefits.entitlement.refusals import NoDebtToWriteOff, WriteOffExceedsDebt
@@ -49,7 +50,8 @@ async def record_repayment(
         require_may_give_back(money.case, command.sum, money.balance.kept, money.balance.owed)
         return await _record_entry(work, acting, money, "given-back", None, command.sum, command)
     surplus = money.balance.calculate_surplus(command.sum)
-    if command.sum > (owed := money.balance.owed) and not command.surplus_confirmed:
+    is_confirmed = command.surplus_confirmed or get_confirming_official(acting)  # The request shows the surplus.
+    if command.sum > (owed := money.balance.owed) and not is_confirmed:
         raise refusals.ContractRepaymentExceedsDebt(owed=f"{owed:.2f}", surplus=f"{surplus:.2f}")
     return await _record_entry(work, acting, money, "repaid", None, command.sum, command)
 

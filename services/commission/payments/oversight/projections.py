@@ -193,11 +193,14 @@ def _find_time_of_last_raise(events: list[StoredEvent], keys: KeyRing) -> dateti
 
 
 def _iter_times_of_repeated_payments(events: list[StoredEvent]) -> Iterator[datetime]:
-    has_come_back = False
+    """A contract's order that only pays a repayment back repeats nothing."""
+    has_come_back = has_repayment = False
     for event in events:
-        has_come_back |= event.type == "entitlement.sent-back"
+        cause = from_json(event.data)["cause"] if event.type == "ContractBalanceChanged" else None
+        has_come_back |= event.type == "entitlement.sent-back" or cause == "returned"
+        has_repayment |= cause == "repaid"
         if (has_come_back and event.type == "entitlement.paid") or (
-            event.type == "ContractBalanceChanged" and from_json(event.data)["cause"] == "ordered"
+            cause == "ordered" and (has_come_back or not has_repayment)
         ):
             yield event.at
 

@@ -32,6 +32,8 @@ from shared.texts.languages import Language
 
 SUSPICIOUS_PAYMENTS_PER_PAGE = 25
 MAX_PEOPLE_NAMED_PER_SHARED_ACCOUNT = 20
+Surplus = tuple[datetime, UUID | None, str, str, bool]
+"""The values of a `SurplusResponse`, with the id of its author."""
 
 
 class ReviewedRecipient(BaseModel):
@@ -115,6 +117,7 @@ class SurplusResponse(BaseModel):
     by: str | None
     sum: str
     surplus: str
+    is_cancelled: bool
 
 
 class SurplusFinding(ReviewedRecipient):
@@ -228,23 +231,38 @@ async def _build_raise_finding(work: UnitOfWork, application: UUID) -> RaiseFind
 async def _build_surplus_finding(work: UnitOfWork, application: UUID, key: UUID) -> SurplusFinding:
     case = await load_case(work, application)
     entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(key))
+    money = None if entitlement else await find_contract_money(work, case)
     repayments = [
         SurplusResponse(
-            at=at.astimezone(case.calendar.zone), by=await load_official_name(work, by), sum=repaid, surplus=surplus
+            at=at.astimezone(case.calendar.zone),
+            by=await load_official_name(work, by),
+            sum=repaid,
+            surplus=surplus,
+            is_cancelled=is_cancelled,
         )
-        for at, by, repaid, surplus in _iter_surpluses(case, entitlement)
+        for at, by, repaid, surplus, is_cancelled in (
+            *_iter_benefit_surpluses(entitlement),
+            *_iter_contract_surpluses(money),
+        )
     ]
     return SurplusFinding(**dict(_describe_recipient(case, entitlement)), repayments=repayments)
 
 
-def _iter_surpluses(case: Case, entitlement: Entitlement | None) -> Iterator[tuple[datetime, UUID | None, str, str]]:
-    for one in entitlement.recorded_repayments if entitlement else ():
-        if one.surplus:
-            yield one.at, one.by, f"{one.sum:.2f}", f"{one.surplus:.2f}"
-    for event in sorted(case.events.values(), key=lambda event: event.version):
-        match event.body:
-            case ContractBalanceChanged(cause="repaid", sum=surplus, movement=movement) if surplus and movement:
-                yield event.at, event.author, movement.sum, surplus
+def _iter_benefit_surpluses(entitlement: Entitlement | None) -> Iterator[Surplus]:
+    if entitlement:
+        for one in entitlement.repayments_with_surplus:
+            yield one.at, one.by, f"{one.sum:.2f}", f"{one.surplus:.2f}", one not in entitlement.recorded_repayments
+
+
+def _iter_contract_surpluses(money: ContractMoney | None) -> Iterator[Surplus]:
+    """Each repayment has published one event, which alone states its surplus."""
+    if money and not money.case.is_erased:
+        entries = (entry for entry in money.contract.entries.values() if entry.kind in ("repaid", "given-back"))
+        for event in sorted(money.case.events.values(), key=lambda event: event.version):
+            if isinstance(change := event.body, ContractBalanceChanged) and change.cause == "repaid":
+                entry = next(entries)
+                if change.sum:
+                    yield event.at, event.author, f"{entry.sum:.2f}", change.sum, entry.reversal is not None
 
 
 async def _build_changed_account_finding(
