@@ -34,7 +34,10 @@ _SPELLINGS_BY_UNIT: dict[Unit, str] = {
 }
 _ANY_UNIT = "|".join(f"(?P<{unit}>{spellings})" for unit, spellings in _SPELLINGS_BY_UNIT.items())
 _UNIT_AT_END_PATTERN = re.compile(rf"(?<=[0-9.,]) ?(?:{_ANY_UNIT})\.?$", re.IGNORECASE)
-_UNIT_IN_TITLE_PATTERN = re.compile(rf"[,(] ?(?:in |в )?(?:{_ANY_UNIT})(?!\w)", re.IGNORECASE)
+_PERIOD_OF_RATE = r"(?:\w+ий |\w+ый )?(?:минуту|час|день|мес|месяц)\b"
+_UNIT_IN_TITLE_PATTERN = re.compile(rf"[,(] ?(?:in |в (?!{_PERIOD_OF_RATE}))?(?:{_ANY_UNIT})(?!\w)", re.IGNORECASE)
+_MONEY_IN_TITLE_PATTERN = re.compile(rf"\b(?:in|в) (?=те[нң]ге|tenge|мрп|mci)(?:{_ANY_UNIT})(?!\w)", re.IGNORECASE)
+_SCALE_WORD_PATTERN = re.compile(r"[0-9] ?(тыс|млн|млрд|милли[оа]|мың|thousand|million|billion)", re.IGNORECASE)
 _LEADING_CURRENCY_PATTERN = re.compile(r"(₸|kzt) ?", re.IGNORECASE)
 _NUMBER_PATTERN = re.compile(
     r"[-+]?(?=[.,]?[0-9])([0-9]*|[0-9]{1,3}([ _][0-9]{3})+)([.,][0-9]*)?(?P<exponent>[eE][-+]?[0-9]{1,2})?"
@@ -52,6 +55,12 @@ class ThousandsMarkInAmount(InvalidAmount):
     """A point or comma is followed by three digits, so it may be a thousands separator rather than a decimal mark."""
 
     error_type = "thousands_marked"
+
+
+class ScaleWordInAmount(InvalidAmount):
+    """Thousands or millions are written as a word."""
+
+    error_type = "thousands_in_words"
 
 
 class TooManyDecimalPlaces(InvalidAmount):
@@ -96,9 +105,14 @@ def count_decimal_places(number: Decimal) -> int:
 
 @lru_cache(maxsize=1000)
 def find_unit_in_titles(*titles: str) -> Unit | None:
-    """Return the one unit that the titles name after a comma or a bracket, as in "The largest grant, in tenge"."""
-    units = {_get_matched_unit(match) for title in titles for match in _UNIT_IN_TITLE_PATTERN.finditer(title)}
-    return units.pop() if len(units) == 1 else None
+    """Return the one unit that the titles name after a comma or a bracket, as in "The largest grant, in tenge".
+
+    Money may also be named without the comma. «В месяц» says how often, so it names no unit.
+    """
+    for pattern in (_UNIT_IN_TITLE_PATTERN, _MONEY_IN_TITLE_PATTERN):
+        if units := {_get_matched_unit(match) for title in titles for match in pattern.finditer(title)}:
+            return units.pop() if len(units) == 1 else None
+    return None
 
 
 def _get_matched_unit(match: re.Match[str]) -> Unit:
@@ -128,6 +142,8 @@ def read_quantity(value: object, *, is_sum: bool = False) -> Quantity:
     if is_sum and _THOUSANDS_SEPARATOR_PATTERN.fullmatch(text):
         raise ThousandsMarkInAmount
     match = _NUMBER_PATTERN.fullmatch(text)
+    if not match and _SCALE_WORD_PATTERN.search(text):
+        raise ScaleWordInAmount
     if not match or (match["exponent"] and isinstance(value, str) and not is_sum):
         raise InvalidAmount
     number = Decimal(re.sub("[ _]", "", text).replace(",", "."))

@@ -238,6 +238,16 @@ unit:
     kk: Санды өрістің өз бірлігімен жазыңыз. Теңге, АЕК және басқа бірліктер бір-біріне қайта есептелмейді.
     ru: Напишите число в единицах самого поля. Тенге, МРП и другие единицы друг в друга не пересчитываются.
     en: Write the number in the field's own unit. Tenge, MCI and other units are not converted into each other.
+thousands-in-words:
+  types: [thousands_in_words]
+  what:
+    kk: Мыңдар мен миллиондар сөзбен жазылмайды
+    ru: Тысячи и миллионы не пишут словами
+    en: Do not write thousands or millions as words
+  how:
+    kk: Санды толық цифрмен жазыңыз, мысалы 3 000 000.
+    ru: Напишите число полностью цифрами, например 3 000 000.
+    en: Write the number in full, in digits, such as 3 000 000.
 thousands:
   types: [thousands_marked]
   what:

@@ -7,6 +7,7 @@ import pytest
 from services.intake.cases.application.answer_corrections import do_members_keep_their_rows
 from services.intake.cases.takeover.steps import list_reachable_steps
 from shared.procedure.answers import check_answers, drop_unasked_answers
+from shared.texts.amounts import find_unit_in_titles
 from shared.texts.texts import load_field_error_texts
 from tests.rules.acts import build_edition, create_calculator, load_template
 
@@ -58,6 +59,7 @@ def test_answer_is_stored_in_one_form(code, written, stored):
             {"age": "int_parsing", "area": "number_parsing", "pay": "thousands_marked"},
         ),
         ({"term": "1 жыл", "area": "5%", "pay": "30 МРП"}, dict.fromkeys(("term", "area", "pay"), "wrong_unit")),
+        *(({"pay": pay}, {"pay": "thousands_in_words"}) for pay in ("3 млн тенге", "5 тыс.")),
         ({"age": "121", "pay": "-1"}, {"age": "less_than_equal", "pay": "greater_than_equal"}),
         ({"day": "30.02.2026", "child": "123456789012"}, {"day": "date_parsing", "child": "iin_parsing"}),
         ({"day": "0026-02-05", "owns": "perhaps"}, {"day": "date_greater_than", "owns": "bool_parsing"}),
@@ -107,3 +109,17 @@ def test_corrected_household_keeps_its_rows_only_if_nobody_can_inherit_one(new, 
 
 def test_running_case_cannot_be_imported_past_the_step_that_asks_for_answers():
     assert list_reachable_steps(load_template().procedure)[-1].code == "income"
+
+
+@pytest.mark.parametrize(
+    ("title", "unit"),
+    [
+        ("Доход (в месяц)", None),
+        ("Расходы, в месяц", None),
+        ("Срок, в месяцах", "months"),
+        ("Наибольший грант в тенге", "tenge"),
+        ("Наибольший грант в тыс. тенге", None),
+    ],
+)
+def test_title_names_the_unit(title, unit):
+    assert find_unit_in_titles(title) == unit
