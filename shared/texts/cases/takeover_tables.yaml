@@ -58,6 +58,16 @@ problems:
     title: {kk: "Қай ай соңғы болып төленгені түсініксіз", ru: "Неясно, какой месяц выплачен последним", en: "It is unclear which month was paid last"}
     detail: {kk: "Бос ұяшықты, сызықшаны, ай ортасындағы күнді және «до» сөзін екі түрлі түсінуге болады.", ru: "Пустую ячейку, прочерк, день в середине месяца и слово «до» можно понять по-разному.", en: "An empty cell, a dash, a day inside a month and the word “until” can each be read in two ways."}
     fix: {kk: "«Төленген соңғы ай» бағанына айды жазыңыз, мысалы 11.2026, ал төлем болмаса — «жоқ».", ru: "Назовите столбец «Выплачено по» и напишите месяц, например 11.2026, или «нет», если выплат не было.", en: "Head the column “Paid through” and write the month, like 11.2026, or “none” if nothing was paid."}
+  paid-month-outside-period:
+    title: {kk: "Төленген соңғы ай кезеңге кірмейді", ru: "Последний выплаченный месяц не входит в период", en: "The last paid month is outside the period"}
+    fix: {kk: "Айды немесе кезеңді түзетіңіз.", ru: "Исправьте месяц или период.", en: "Correct the month or the period."}
+  quarter-may-be-count:
+    title: {kk: "Бұл тоқсанның не жартыжылдықтың нөмірі ме, әлде саны ма, түсініксіз", ru: "Неясно, номер это или количество кварталов или полугодий", en: "It is unclear whether this names a quarter or half-year, or counts them"}
+    fix: {kk: "Айды жылымен жазыңыз, мысалы 09.2026, ал кезеңді былай: 04.2026–12.2026.", ru: "Напишите месяц с годом, например 09.2026, а период так: 04.2026–12.2026.", en: "Write a month with its year, like 09.2026, and a period like 04.2026–12.2026."}
+  period-end-unclear:
+    title: {kk: "Соңғы ай кезеңге кіре ме, түсініксіз", ru: "Неясно, входит ли последний месяц в период", en: "It is unclear whether the period includes its last month"}
+    detail: {kk: "Кезең айдың соңғы күнінен бұрын аяқталады.", ru: "Период заканчивается раньше последнего дня месяца.", en: "The period ends before the last day of a month."}
+    fix: {kk: "Төленетін бірінші және соңғы айды жазыңыз, мысалы 03.2026–08.2026.", ru: "Напишите первый и последний месяцы выплаты, например 03.2026–08.2026.", en: "Write the first and the last month to be paid, like 03.2026–08.2026."}
   paid-sum-disagrees:
     title: {kk: "Төленген сома жолдың басқа ұяшықтарына сәйкес келмейді", ru: "Выплаченная сумма расходится с остальной строкой", en: "The sum paid disagrees with the rest of the row"}
     detail: {kk: "Сома мен айлар бойынша {sum:money} теңге шығады.", ru: "По сумме и месяцам выходит {sum:money} тенге.", en: "The sum and the months give {sum:money} tenge."}

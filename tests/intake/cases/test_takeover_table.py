@@ -76,6 +76,10 @@ def change_cell(heading: str, value: str) -> str:
     [
         ("8 705 555 02 31, 8 747 555 02 32", "+77055550231"),
         ("+7 (705) 555-02-31 87475550232", "+77055550231"),
+        ("8 (7172) 55-02-31, 8 747 555 02 32", "+77475550232"),
+        ("87252550231 87475550232", "+77475550232"),
+        ("8 (7172) 55-02-31", "+77172550231"),
+        ("8 705 555 02 31 (дочь), 8 747 555 02 32", "+77055550231"),
         ("2-15-43 / 8 747 555 02 32", "+77475550232"),
         ("8 705 555 02 3 8 747 555 02 32", "8 705 555 02 3 8 747 555 02 32"),
     ],
@@ -120,7 +124,13 @@ def test_usual_spellings_give_the_same_row(read, heading: str, values: list[str]
         "20.03.2026ж., №3 шешім",
         "2026 жылғы 20 наурыздағы №3",
         "№3/20.03.2026",
-        "3 (20.03.2026)",
+        "3, 20.03.2026",
+        "3 от 20.03.2026",
+        "№3 от 2026-03-20",
+        '№3 от "20" марта 2026',
+        "№3 от 20марта 2026",
+        "№3 от 20-мар-2026",
+        "№3 от March 20, 2026",
     ],
 )
 def test_decision_has_its_number_and_day_in_either_order(read, decision: str) -> None:
@@ -146,6 +156,8 @@ def test_decision_has_its_number_and_day_in_either_order(read, decision: str) ->
                 "01.01.2026 ж. бастап 31.12.2026 ж. дейін",
                 "01.01.2026-дан 31.12.2026-ға дейін",
                 "1-4 кв. 2026",
+                "с 1 января по 31 декабря 2026",
+                "2026 жылғы 1 қаңтардан 31 желтоқсанға дейін",
             ],
         ),
         (
@@ -161,10 +173,12 @@ def test_decision_has_its_number_and_day_in_either_order(read, decision: str) ->
                 "4-ші тоқсан 2026",
                 "төртінші тоқсан",
                 "Q4 2026",
+                "4 кв. 26г.",
+                "4кв2026",
                 "қазан-желтоқсан",
             ],
         ),
-        ("2026-07", "2026-12", ["2 полугодие 2026", "2026 ж. II жартыжылдық"]),
+        ("2026-07", "2026-12", ["2 полугодие 2026", "3 и 4 квартал 2026", "2026 ж. II жартыжылдық"]),
         ("2026-09", "2027-05", ["сентябрь–май", "01.09.2026-31.05.2027"]),
     ],
 )
@@ -175,6 +189,18 @@ def test_period_gives_the_year_of_the_last_paid_month_after_new_year(
     for period in periods:
         rows = read(f"{HEADINGS};Период\n{ROW.replace('11.2026', 'ноябрь')};{period}", catalogue=january)
         assert rows == [EXPECTED | {"first_month": f"{first}-01", "last_month": f"{last}-01"}], period
+
+
+@pytest.mark.parametrize(("paid", "first"), [("2 тоқсан", "01"), ("2-тоқсан", "04"), ("за 2 квартал", "04")])
+def test_quarter_that_cannot_be_a_count_is_paid_to_its_end(read, paid: str, first: str) -> None:
+    [row] = read(f"{HEADINGS};Период\n{ROW.replace('11.2026', paid)};{first}.2026-12.2026")
+    assert row["paid_through"] == "2026-06-01"
+
+
+@pytest.mark.parametrize(("end", "is_asked"), [("01.12.2026", True), ("31.12.2026", False)])
+def test_plain_range_that_ends_inside_a_month_is_asked_about(read, tmp_path: Path, end: str, is_asked: bool) -> None:
+    [row] = read(f"{HEADINGS};Период\n{ROW};01.03.2026-{end}")
+    assert (row["last_month"], end in " ".join(list_open_texts(tmp_path))) == ("2026-12-01", is_asked)
 
 
 def test_month_that_two_years_fit_is_a_problem(read, catalogue: Catalogue) -> None:
@@ -235,6 +261,35 @@ def test_untidy_workbook_gives_the_same_rows(read) -> None:
         *(
             (f"{HEADINGS};Период\n{ROW};{v}", ("G2", "cell-is-not-month"))
             for v in ("с марта до декабря", "5 квартал", "3 полугодие", "4-1 квартал", "желтоқсан", "2026")
+        ),
+        *(
+            (f"{HEADINGS};Период\n{ROW};{period}", ("G2", code))
+            for code, periods in {
+                "cell-is-not-month": ("до конца 3 квартала", "1 и 4 квартал", "2 тоқсаннан", "01.12.9999-декабрь"),
+                "quarter-may-be-count": ("3 квартала", "2 полугодия", "2 тоқсанға"),
+                "period-end-unclear": ("01.03.2026 бастап 01.09.2026 дейін", "15.03.26-14.03.27"),
+            }.items()
+            for period in periods
+        ),
+        *(
+            (f"{change_cell('Выплачено по', paid)};{period}".replace("\n", ";Период\n"), ("F2", code))
+            for paid, period, code in (
+                ("за 2 квартала", "апрель-декабрь 2026", "quarter-may-be-count"),
+                ("2 тоқсан", "апрель-декабрь 2026", "quarter-may-be-count"),
+                ("за 2 кв.", "апрель-декабрь 2026", "quarter-may-be-count"),
+                ("июль", "03.2026-06.2026", "paid-month-outside-period"),
+            )
+        ),
+        *(
+            (change_cell("Дата решения", v), ("D2", "no-day"))
+            for v in (
+                "1 4.10.2026",
+                "от 1 4.10.2026",
+                "14.01.20 26",
+                "13-14.01.2026",
+                "20.03.2026 10.30",
+                "от мая 2026 №3",
+            )
         ),
         *((change_cell("Дата решения", v), ("D2", "no-day")) for v in ("№3, №4, 20.03.2026", "20.03.2026, 21.03.2026")),
         (change_cell("Сумма", "17.300"), ("E2", "not-an-amount")),

@@ -7,7 +7,7 @@ from functools import cache, cached_property
 
 from openpyxl.utils import get_column_letter
 
-from services.intake.cases.takeover.table import cells, refusals
+from services.intake.cases.takeover.table import cells, decisions, periods, refusals
 from services.intake.cases.takeover.table.vocabulary import load_vocabulary
 from shared.tables import people
 from shared.tables.cells import CellValue, text
@@ -42,7 +42,7 @@ def load_table_definition() -> TableDefinition:
     for column in (column for column in table.columns if column.code in own.people):
         changed = ColumnDefinition.model_validate(dict(column) | own.people[column.code] | {"required": False})
         borrowed.append(changed.model_copy(update={"also": (*column.accepted_headings, *changed.also)}))
-    parsers = (cells.day, cells.month, cells.period, cells.destination, cells.phone, cells.household, cells.language)
+    parsers = (cells.day, cells.month, periods.period, cells.destination, cells.phone, cells.household, cells.language)
     readers = {**table.readers, **{parser.__name__: parser for parser in parsers}, "cell": lambda cell: cell}
     return TableDefinition((*borrowed, *own.columns), readers, refusals.SheetHasNoHeadings, refusals.TableHasNoRecords)
 
@@ -112,7 +112,7 @@ def _find_days_among_sums(
     for at in (at for at, column in guessed.items() if column.code in SUM_COLUMNS):
         filled = [one.cells[at] for one in below if re.search("[0-9]", get_cell_text(one, at))]
         is_listed = load_table_definition().find_column(get_cell_text(row, at))
-        if not is_listed and 2 * sum(map(cells.is_day, filled)) > len(filled):
+        if not is_listed and 2 * sum(map(decisions.is_day, filled)) > len(filled):
             found.append(at)
     return found
 

@@ -7,7 +7,7 @@ from datetime import date
 from functools import partial
 from typing import Any
 
-from services.intake.cases.takeover.table import cells, refusals
+from services.intake.cases.takeover.table import cells, decisions, periods, refusals
 from services.intake.cases.takeover.table.asides import iter_columns_with_asides
 from services.intake.cases.takeover.table.choices import Service, ValueMatcher
 from services.intake.cases.takeover.table.headings import MONTH_COLUMNS, get_cell_text
@@ -92,6 +92,8 @@ class RecordReader:
         unused += iter_columns_with_asides(self.row)
         if self._has_column("decided-on") and kind not in ("case", "spending"):
             unused.append("date")
+        if kind == "benefit" and (period := self.values.get("period")) and period[1].is_day_before_last:
+            unused += [] if self.values.get("last-month") else ["period"]
         if kind == "help" and self.values.get("paid") is None:
             unused.append("paid")
         for position, column in self.row.headings.columns.items():
@@ -108,7 +110,7 @@ class RecordReader:
         if isinstance(paid_on, str) and not (re.search("[0-9]", paid_on) or is_placeholder_for_no_value(paid_on)):
             self.unused_cells[self.row.headings.get_column_position("paid-on")] = self.row.cells.pop("paid-on")
         decision = self.row.cells.get("decided-on")
-        if isinstance(decision, str) and (parts := cells.split_decision(decision)):
+        if isinstance(decision, str) and (parts := decisions.split_decision(decision)):
             self.values["decision-number"], self.row.cells["decided-on"] = parts.number, parts.day
             if parts.words:
                 self.unused_cells[self.row.headings.get_column_position("decided-on")] = parts.words
@@ -247,9 +249,9 @@ class RecordReader:
             return self._try(column, partial(how, found, decided_on, *known)) if found else None
 
         start, end = self.values.get("period") or (None, None)
-        first = resolve("first-month", self.values.get("first-month") or start, cells.resolve_first_month)
-        last = resolve("last-month", self.values.get("last-month") or end, cells.resolve_last_month, first)
-        through = resolve("paid-through", paid, cells.resolve_paid_month, first, last, self.matcher.catalogue.today)
+        first = resolve("first-month", self.values.get("first-month") or start, periods.resolve_first_month)
+        last = resolve("last-month", self.values.get("last-month") or end, periods.resolve_last_month, first)
+        through = resolve("paid-through", paid, periods.resolve_paid_month, first, last, self.matcher.catalogue.today)
         return {"first_month": first, "last_month": last, "paid_through": through}
 
     def _read_last_paid_month(self) -> cells.Month | None:
@@ -262,7 +264,7 @@ class RecordReader:
         if cell == 0 and self.row.row.has_saved_results:  # A formula gives 0 for an empty cell.
             cell = None
         month: cells.Month | None = self._try(
-            "paid-through", partial(cells.read_last_paid_month, cell, may_exclude_month=is_until)
+            "paid-through", partial(periods.read_last_paid_month, cell, may_exclude_month=is_until)
         )
         return month
 

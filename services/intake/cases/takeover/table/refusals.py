@@ -81,6 +81,18 @@ class PaidMonthUnclear(TableImportError):
     """The cell does not say for certain which month was paid last."""
 
 
+class PaidMonthOutsidePeriod(TableImportError):
+    """The last paid month is none of the months of the row's period."""
+
+
+class QuarterMayBeCount(TableImportError):
+    """The number may say how many quarters or halves of a year there are, and not which one is meant."""
+
+
+class PeriodEndUnclear(TableImportError):
+    """The period ends before the last day of a month, so that month may or may not belong to it."""
+
+
 class PaidSumDisagrees(TableImportError):
     """The row's sum and months give `sum` tenge as paid, but its cell says otherwise."""
 
