@@ -1531,6 +1531,7 @@ class SurplusResponse(TypedDict):
     by: str | None
     sum: str
     surplus: str
+    is_cancelled: bool
 
 
 @final

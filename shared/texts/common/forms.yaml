@@ -88,6 +88,7 @@ fields:
   total: {title: {kk: "Барлығы, теңге", ru: "Всего, тенге", en: "Total, tenge"}, format: money}
   under_review: {title: {kk: "Қайта қарауды күтеді, сомалары әзірге бұрынғыдай", ru: "Ждут пересмотра, суммы пока прежние", en: "Awaiting a review, and still at their old sums"}}
   withheld: {title: {kk: "Бұдан бөлек борыш есебіне ұсталады, теңге", ru: "Кроме того, удерживается в счёт долга, тенге", en: "Withheld for debts besides, tenge"}, format: money}
+  surplus_confirmed: {title: {kk: "Сома банк құжатына сәйкес келеді, артығы кері төленсін", ru: "Сумма совпадает с документом банка, излишек выплатить обратно", en: "The sum is as in the bank's document. Pay the surplus back"}}
   surplus: {title: {kk: "Алушыға кері төленеді, теңге", ru: "Будет выплачено обратно, тенге", en: "To be paid back, tenge"}, format: money}
   overlooked: {title: {kk: "Ескерілмеген борыш, теңге", ru: "Неучтённый долг, тенге", en: "Overlooked debt, tenge"}, format: money}
   underpaid: {title: {kk: "Жетпеген ақша, теңге", ru: "Недоплата, тенге", en: "Underpaid, tenge"}, format: money}

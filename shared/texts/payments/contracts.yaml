@@ -43,7 +43,6 @@ commands:
       sum: {title: {kk: "Қайтарылған сома, теңге", ru: "Возвращено, тенге", en: "Repaid, tenge"}, format: money}
       "on": {title: {kk: "Ақша түскен күн", ru: "День поступления", en: "Day of the repayment"}}
       reference: {title: {kk: "Банк құжатының нөмірі", ru: "Номер документа банка", en: "Number of the bank's document"}}
-      surplus_confirmed: {title: {kk: "Сома банк құжатына сәйкес келеді, артығы кері төленсін", ru: "Сумма совпадает с документом банка, излишек выплатить обратно", en: "The sum is as in the bank's document. Pay the surplus back"}}
   record-contract-surplus:
     section: contract-money
     title: {kk: "Борыштан артық түскен ақшаны жазу", ru: "Записать поступление сверх долга", en: "Record money that was not owed"}
