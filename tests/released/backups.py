@@ -11,6 +11,7 @@ from reglament.service_apps import build_service_node
 from reglament.storage import stores
 from reglament.storage.home import InstallationHome
 from reglament.storage.restore import restore_full_backup
+from services.commission.decisions.review.subscription import ReviewList
 from shared.contracts.topics import SERVICES
 from shared.kernel.commands.cache import clear_cache
 from shared.kernel.node import ServiceNode
@@ -77,8 +78,9 @@ async def _list_event_ids(node: ServiceNode) -> set[str]:
 
 
 async def _build_read_models(node: ServiceNode) -> None:
+    """The list of reviews records their deadlines, so it is built before the journal, which reads every event."""
     await ensure_read_model_built(*node.read_model_projectors)
-    for name, model in node.sequential_read_models.items():
+    for name, model in sorted(node.sequential_read_models.items(), key=lambda item: item[0] != ReviewList.name):
         if await model.is_active():
             await _build_sequential_read_model(node, name)
     failed = await node.store.pool.fetch("select reader, subject, error from held where error is not null")

@@ -279,7 +279,8 @@ class TestExpiringBenefits:
         assert "No benefit ends" in (await office.open_page("official", f"/expiring/{PROVIDER}")).text
 
     async def test_new_application_takes_over_details_but_no_proof(self, office: Office) -> None:
-        history = await play(office, REGISTER + grant("taught-at-home"))
+        registration = REGISTER.replace("project.title", "applicant.phone: '+77015550123', project.title")
+        history = await play(office, registration + grant("taught-at-home"))
         world = history.player.world
         case, applicant = world.cases["A"].id, world.get_token("applicant", "intake A")
         phone = (await office.find("official", f"{INTAKE}/applications/{case}"))["applicant"]["phone"]

@@ -219,7 +219,7 @@ class TestBenefits:
         grant = await district.create_grant(0, "once", count="1000")
         await district.issue_pay_list()
         with monkeypatch.context() as earlier_release:
-            earlier_release.setattr(manual_stops, "is_paid_sum_claimed_by", lambda *_: True)
+            earlier_release.setattr(manual_stops, "is_paid_sum_claimed_by", lambda *_, **__: True)
             earlier_release.setattr(Entitlement, "_make_stop_id", lambda _: None)
             await send(district, grant, "stop", ground="moved-away", since="2016-04-20")
         assert [one["finding"] for one in (await get_statement(district))["unsettled"]] == ["claimed-without-ground"]

@@ -15,10 +15,15 @@ from shared.identity.tokens import Caller
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
-from shared.web.available_commands.fields import build_upload_url, documents_field, text_field, upload_field
+from shared.web.available_commands.fields import (
+    JsonSchemaDict,
+    build_upload_url,
+    documents_field,
+    route_field,
+    text_field,
+    upload_field,
+)
 from shared.web.available_commands.offer import CandidateCommand
-
-EXAMPLE_TEXT: dict[str, object] = {"text": "–"}
 
 
 def list_conversation_commands(
@@ -26,31 +31,34 @@ def list_conversation_commands(
 ) -> Iterator[CandidateCommand]:
     path_params, is_applicant = {"application": case.application}, can_act_for_applicant(case, caller, now)
     title = get_display_name_for_code("attachments", "other", language)
-    files = {"scans": upload_field(case, "files", title, is_needed=False, is_optional=True)}
+    fields = {
+        "text": _build_text_field(),
+        "scans": upload_field(case, "files", title, is_needed=False, is_optional=True),
+    }
     if is_applicant:
-        message = CandidateCommand("write-to-office", handlers.post_message, path_params, schema=files)
+        message = CandidateCommand("write-to-office", handlers.post_message, path_params, schema=fields)
         yield _address(message, with_expert=False)
         if find_last_message_with_expert(case):
-            message = CandidateCommand("answer-expert", handlers.post_message, path_params, schema=files)
+            message = CandidateCommand("answer-expert", handlers.post_message, path_params, schema=fields)
             yield _address(message, with_expert=True)
     else:
         if caller.has_role(Role.INSTITUTE_EXPERT):
-            message = CandidateCommand("ask-applicant", handlers.post_message, path_params, schema=files)
+            message = CandidateCommand("ask-applicant", handlers.post_message, path_params, schema=fields)
             yield _address(message, with_expert=True)
         names = get_display_names(case.edition).documents
         titles = {code: getattr(names[code].title, language) for code in list_resubmittable_document_codes(case)}
-        message = CandidateCommand("write-to-applicant", handlers.post_message, path_params, schema=files)
+        message = CandidateCommand("write-to-applicant", handlers.post_message, path_params, schema=fields)
         yield _address(message, with_expert=False)
         if titles:
-            to_office: dict[str, object] = {"with_expert": False}
+            to_office = {"with_expert": False}
             yield CandidateCommand(
                 "request-document",
                 handlers.post_message,
                 path_params,
                 to_office,
                 {"document": titles},
-                example=to_office | EXAMPLE_TEXT,
-                schema={"document": text_field(), **files},
+                example=to_office,
+                schema={"document": text_field(), **fields},
             )
         yield CandidateCommand("add-note", handlers.add_note, path_params)
     if requested := list_documents_awaited_from_applicant(case):
@@ -66,7 +74,13 @@ def list_conversation_commands(
         )
 
 
+def _build_text_field() -> JsonSchemaDict:
+    """It may be blank beside a file, but stays required, so that a program which fills only such fields can write."""
+    field = route_field(handlers.post_message, "text", send_blank=True)
+    return {keyword: value for keyword, value in field.items() if keyword != "default"}
+
+
 def _address(message: CandidateCommand, *, with_expert: bool) -> CandidateCommand:
     """`example` repeats the preset, because a dry run sends only the required fields."""
-    addressee: dict[str, object] = {"with_expert": with_expert}
-    return replace(message, preset_fields={"document": None, **addressee}, example=addressee | EXAMPLE_TEXT)
+    addressee = {"with_expert": with_expert}
+    return replace(message, preset_fields={"document": None, **addressee}, example=addressee)
