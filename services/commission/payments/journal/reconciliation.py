@@ -134,9 +134,17 @@ def differs_from_register(sources: Sources, subject: str, entries: Sequence[Entr
         entitled = max(Decimal(granted) - demanded - sum(map(get_sum_given_back, cases)), ZERO)
         return _differs_after_rebalancing(sources, subject, entries, entitled)
     states = _iter_states_with_whole_grant(sources, subject, cases, entries)
-    # Nothing was owed at these moments, so a repayment is a surplus that is committed again.
-    sums = (_add_up(state, FIGURES["committed"]) - _add_up(state, FIGURES["repaid"]) for state in states)
-    return any(committed != Decimal(granted) for committed in sums)
+    given_back = sum(map(get_sum_given_back, cases), ZERO)
+    return not all(_commits_grant(state, Decimal(granted), given_back, is_now=state is entries) for state in states)
+
+
+def _commits_grant(entries: Sequence[Entry], granted: Decimal, given_back: Decimal, *, is_now: bool) -> bool:
+    """Nothing is owed at this moment, so a repayment was either voluntary or a surplus, which is committed again.
+
+    At an earlier moment, only a part of `given_back` may have come.
+    """
+    voluntary = _add_up(entries, FIGURES["repaid"]) - (_add_up(entries, FIGURES["committed"]) - granted)
+    return voluntary == given_back if is_now else 0 <= voluntary <= given_back
 
 
 def _is_more_than_refund_due(entries: Sequence[Entry]) -> bool:
