@@ -428,6 +428,27 @@ async def test_two_waiting_imports_count_a_rows_money_once(
     assert (await read_statement(office))["sent"] == 4000
 
 
+@pytest.mark.parametrize(("end", "answer"), [("05.2027", "leave-out"), ("11.2026", None)])
+async def test_only_a_row_with_a_problem_keeps_its_answer_with_another_period(
+    office: Office, end: str, answer: str | None
+) -> None:
+    await start(office)
+
+    async def preview_row(last_month: str, answers: Json) -> Json:
+        table = (
+            "ИИН;ФИО;Вид помощи;Дата решения;Сумма;Выплачено по;Период\n"
+            f"{make_valid_iin_or_bin('90010130001')};Ким Ян;taught-at-home;20.10.2026;4000;10.2026;10.2026-{last_month}"
+        )
+        sheets = {"": {"defaults": {"service": build_edition("direct").edition.code}}}
+        data = {"matching": json.dumps({"sheets": sheets, "answers": answers})}
+        upload = {"data": data, "files": {"file": ("old.csv", table.encode())}}
+        response = await office.send(office.tokens["official"], "POST", f"{IMPORTS}/tables/checks", **upload)
+        return response.json()["rows"][0]
+
+    seen = await preview_row(end, {})
+    assert (await preview_row("12.2026", {seen["id"]: "leave-out"}))["answer"] == answer
+
+
 async def test_second_official_sees_what_the_head_left_out(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
     """Ли Ия was paid 4,000 for October, and November and December are unpaid."""
     for module in (api, describing):

@@ -581,12 +581,6 @@ def test_answer_fits_only_the_row_that_was_seen(read, tmp_path: Path) -> None:
     assert [(note.question, note.answer) for note in row.notes if note.is_alarming] == [(ids["changed"], None)]
 
 
-def test_answer_outlasts_a_corrected_period(read, tmp_path: Path) -> None:
-    read(f"{HEADINGS};Период\n{ROW};03.2026-05.2027")
-    [row], _ = load_rows(tmp_path)
-    assert read(f"{HEADINGS};Период\n{ROW};03.2026-12.2026", answers={row.id: "leave-out"}) == []
-
-
 def test_answer_outlasts_the_matching_of_the_period(read, tmp_path: Path) -> None:
     read(table := f"{HEADINGS};Когда\n{ROW};03.2026-12.2026")
     [row], _ = load_rows(tmp_path)

@@ -71,7 +71,7 @@ def _describe_row(table: UploadedTable, index: int, outcome: RowOutcome, titles:
     return PreviewedRow.model_validate(
         {
             **{name: fields.get(name, "") for name in ("sheet", "row", "kind", "name", "number")},
-            "id": read.id,
+            "id": read.lasting_id if outcome.state == "problem" else read.id,
             "titles": list(filter(None, named)),
             "state": outcome.state,
             "paid": None if is_undecided else add_sums([outcome.paid]),

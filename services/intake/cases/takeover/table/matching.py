@@ -121,9 +121,11 @@ class ReadRow(BaseModel):
     """`fields` are those of a `TakeoverRow`, not yet validated. `paid` is a sum that they must add up to.
 
     `effect` is what the user's answers have done to the row. `quote` has its cells, if that may leave it out.
+    `lasting_id` outlasts a corrected period. The preview shows it for a row with a problem.
     """
 
     id: str = ""
+    lasting_id: str = ""
     fields: dict[str, object]
     paid: Decimal | None = None
     has_errors: bool = False

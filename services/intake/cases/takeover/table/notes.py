@@ -146,7 +146,7 @@ class SheetNotes:
 
     def annotate(self, read: ReadRow, record: RecordReader, *, is_set_aside: bool) -> None:
         """Give the row its id and its notes, and apply their answers."""
-        read.id = self._identify_row(read, record, is_set_aside=is_set_aside)
+        self._identify_row(read, record, is_set_aside=is_set_aside)
         name = self._name_row(read)
         notes = [self._titles, *self._subtitles, *self._iter_unread_cells(read, record)]
         notes += (self._build_note("comment", quote_cell(one)) for one in self._comments.pop(record.row.row.number, ()))
@@ -183,11 +183,10 @@ class SheetNotes:
         self._names.add(name)
         return f"{name} (#{read.fields['row']})" if name and is_repeated else name
 
-    def _identify_row(self, read: ReadRow, record: RecordReader, *, is_set_aside: bool) -> str:
+    def _identify_row(self, read: ReadRow, record: RecordReader, *, is_set_aside: bool) -> None:
         """An answer fits only the row as it was seen. Its IIN or its name finds the row again after a change.
 
-        No answer depends on the period, which is often corrected in the same step. An id that covers it counts too,
-        because the row may have been answered before that column was matched.
+        No answer depends on the period, which is often corrected in the same step. So the row has a second id without it.
         """
         row = record.row.row
         texts = {at: str(cell) for at, cell in enumerate(row.cells) if cell and not isinstance(cell, UnreadableCell)}
@@ -198,7 +197,8 @@ class SheetNotes:
             self._compute_row_id(read, record, one, is_set_aside=is_set_aside)
             for one in ([whole] if whole == without_period else [whole, without_period])
         ]
-        return ids[0] if ids[0] in self._answers and ids[-1] not in self._answers else ids[-1]
+        answered = next((one for one in reversed(ids) if one in self._answers), None)
+        read.id, read.lasting_id = answered or ids[0], answered or ids[-1]
 
     def _compute_row_id(self, read: ReadRow, record: RecordReader, texts: list[str], *, is_set_aside: bool) -> str:
         position = str(record.row.cells.get("position", ""))
