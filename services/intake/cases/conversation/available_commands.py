@@ -16,13 +16,13 @@ from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.fields import (
-    JsonSchemaDict,
     build_upload_url,
     documents_field,
     route_field,
     text_field,
     upload_field,
 )
+from shared.web.available_commands.form import JsonSchemaDict
 from shared.web.available_commands.offer import CandidateCommand
 
 
