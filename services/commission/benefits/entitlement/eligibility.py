@@ -47,6 +47,23 @@ async def calculate_advice(
     return describe_failed_calculation(calculator, what, first)
 
 
+async def add_figures_of_sums(
+    work: UnitOfWork, case: Case, advice: Calculation, benefit: BenefitDefinition, at: datetime
+) -> Calculation:
+    """A grant that departs from a failed advice still takes its sums from the formula, so their figures need review.
+
+    The schedule itself marks the provisional sums.
+    """
+    if advice.outcome != "incomplete" or advice.missing or benefit.amount is None:
+        return advice
+    calculator = await load_calculator(work, case, at)
+    with suppress(*CALCULATION_FAILURES):
+        calculator.calculate_payments(benefit, advice.starts_on)
+    return advice.model_copy(
+        update={"figures": tuple(one for one in calculator.figures.values() if not one.provisional)}
+    )
+
+
 async def require_free_month(work: UnitOfWork, case: Case, benefit: BenefitDefinition) -> None:
     """Raise BenefitAlreadyGrantedThisYear if other grants cover somebody until the benefit's end."""
     grants = await find_earlier_grants(work, case, benefit)

@@ -12,7 +12,7 @@ from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDecided, ApplicationDetermined
 from shared.contracts.intake import ApplicationRefused
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.calculation import CALCULATION_FAILURES, calculate_grant
+from shared.procedure.calculation import CALCULATION_FAILURES, calculate_grant, check_grounds
 from shared.procedure.calculator import Calculator
 
 
@@ -56,32 +56,32 @@ async def find_causes_of_refusal(work: UnitOfWork, case: Case, refusal: Calculat
         return []
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
     calculator = Calculator(case.edition, used.answers, used.received, used.decided, entered)
-    if _has_failed(used):
-        return _find_causes_after_failed_calculation(case, refusal, calculator)
     changed = find_changed_figures(used, entered)
-    if not (changed and _find_advice_against_refusal(case, calculator)):
+    if not ((changed or _has_failed(used)) and _speaks_against_refusal(case, refusal, calculator)):
         return []
     months = [used.received.replace(day=1)]
+    if _has_failed(used):
+        figures = {f"{one.code} {one.tenge}" for one in calculator.figures.values() if one.day <= used.decided}
+        return [Cause("refusal-not-calculated", " ".join(sorted(figures)), {months[0]: {}})]
     causes = (build_figure_cause("refusal-outdated", figure, tenge, months) for figure, tenge in changed.items())
     return list({cause.key: cause for cause in causes}.values())
 
 
-def _find_causes_after_failed_calculation(
-    case: Case, refusal: CalculatedRefusal, calculator: Calculator
-) -> list[Cause]:
-    advice, used = _find_advice_against_refusal(case, calculator), refusal.calculation
-    if not (advice and (advice.outcome == "grant" or refusal.ground in advice.excluded_grounds)):
-        return []
-    figures = {f"{figure.code} {figure.tenge}" for figure in advice.figures if figure.day <= used.decided}
-    return [Cause("refusal-not-calculated", " ".join(sorted(figures)), {used.received.replace(day=1): {}})]
-
-
-def _find_advice_against_refusal(case: Case, calculator: Calculator) -> Calculation | None:
+def _speaks_against_refusal(case: Case, refusal: CalculatedRefusal, calculator: Calculator) -> bool:
+    """A ground can cease to hold although the sum of a later month has no result."""
     try:
         advice = calculate_grant(calculator)
     except CALCULATION_FAILURES:
-        return None
-    return None if _gives_nothing(case, advice) else advice
+        fresh = Calculator(
+            case.edition, calculator.answers, calculator.received, calculator.decided, calculator.entered
+        )
+        holds = check_grounds(fresh)
+        return holds.get(refusal.ground or "") is False and not any(holds.values())
+    if _gives_nothing(case, advice):
+        return False
+    return (
+        not _has_failed(refusal.calculation) or advice.outcome == "grant" or refusal.ground in advice.excluded_grounds
+    )
 
 
 def _has_failed(calculation: Calculation) -> bool:

@@ -1,0 +1,13 @@
+# The calculation has no result without the line of the first free month. The granted sums rest on the MCI all the same.
+- {do: wait, enter: {days: 30}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, project.born: '2025-12-15', household: [person-4], project.title: A}, name: A}
+- {do: take-over, enter: {of: calculated, number: person-1, kind: benefit, benefit: assistance, sum: '20000', decided_on: '2026-10-14', paid_through: '2026-10-01'}, name: B}
+- {do: file-report, at: expertise A}
+- {do: figure, enter: {days: 0, tenge: '37060'}}
+- {do: stop-payments, at: benefit B, enter: {ground: unreliable-data, since: day-1}}
+- {do: wait, enter: {days: 30}}
+- {do: complain, by: applicant, at: intake B}
+- {do: satisfy-complaint, at: intake B}
+- {do: grant-departing, by: colleague, at: commission A}
+- {do: mci, enter: {of: calculated, tenge: '4700'}}
+- {do: notify, at: notification A}

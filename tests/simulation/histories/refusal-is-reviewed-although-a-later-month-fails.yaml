@@ -1,0 +1,13 @@
+# The income of 38,000 a month is below the line of the application's quarter. With the next quarter's line, the sum is negative.
+- {do: wait, enter: {days: 35}}
+- {do: wait, enter: {days: 35}}
+- {do: wait, enter: {days: 35}}
+- {do: wait, enter: {days: 35}}
+- {do: wait, enter: {days: 28}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-2, project.income: '20000', household: [], project.title: A}, name: A}
+- {do: file-report, at: expertise A, enter: {answers.income: '114000'}}
+- {do: refuse-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: wait, enter: {days: 35}}
+- {do: figure, enter: {days: 0, tenge: '39000.50'}}
+- {do: figure, enter: {days: 60, tenge: '37060'}}
