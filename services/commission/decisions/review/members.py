@@ -70,11 +70,12 @@ class _MemberReports:
         """The official names the first month without the member: that of the circumstance, or the next."""
         for reason in (reason for reason in self._list_standing() if reason.since <= last_day):
             first = reason.since.replace(day=1)
-            months = [month for month in self.facts if month >= first and self._is_paid_for(month)]
+            months = [month for month in self.facts if month >= first and self._is_member_in(month)]
             if months != [first] or add_months(first, 1) not in self.facts:
                 cause = self._build_cause("member-reported", reason, {month: {self.row: None} for month in months})
-                # A review that was closed while the later months had no sums opens again when they get some.
-                stakes = "" if self._has_sum_in(month for month in months if month > first) else " unpaid"
+                # A review that was closed while no later month had a sum for the member opens again when one has.
+                later = (month for month in months if month > first and self._is_counted_in(month))
+                stakes = "" if self._has_sum_in(later) else " unpaid"
                 yield replace(cause, origin=cause.origin + stakes, left_on=reason.since)
 
     def _has_sum_in(self, months: Iterable[date]) -> bool:
@@ -98,10 +99,12 @@ class _MemberReports:
                 edits = {month: row for month in months if self.row not in self.facts[month]}
                 yield self._build_cause("report-withdrawn", reason, edits)
 
-    def _is_paid_for(self, month: date) -> bool:
-        """Another cause may remove the member too, but only this one says why."""
-        is_listed = self.row in self.facts[month] or self.row in self.history.facts[month]
-        return is_listed or self.member.mark in self.history.kept_members.get(month, {})
+    def _is_member_in(self, month: date) -> bool:
+        """Another cause may add the member. It may also remove them, but only this one says why."""
+        return self.row in self.facts[month] or self._is_counted_in(month)
+
+    def _is_counted_in(self, month: date) -> bool:
+        return self.row in self.history.facts[month] or self.member.mark in self.history.kept_members.get(month, {})
 
     def _list_standing(self) -> list[ReasonToStopBenefits]:
         """Leave out a temporary circumstance from before the person joined, because officials then saw newer facts."""

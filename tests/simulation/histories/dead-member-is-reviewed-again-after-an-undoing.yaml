@@ -1,0 +1,26 @@
+# The official keeps the benefit while only the month of the death counts the member. The undoing brings back the later months.
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, project.income: '100000', household: [person-4], project.title: A}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: recalculate-benefit, at: commission A, enter: {answers.born: '1984-03-12', household: [person-2], announce: true}}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: file-report, at: expertise A2, enter: {answers.income: '50000.50', answers.born: '1984-03-12'}}
+- {do: grant-service, at: commission A2}
+- {do: wait, enter: {days: 7}}
+- {do: notify, at: notification A2}
+- {do: intend-revocation, at: intake A2}
+- {do: waive-hearing, by: applicant, at: intake A2}
+- {do: revoke-grant, at: intake A2}
+- {do: register-complaint, at: intake A2}
+- {do: satisfy-complaint, at: intake A2}
+- {do: recalculate-benefit, at: commission A2, enter: {answers.income: '20000', since: day+60, household: [], announce: true}}
+- {do: waive-hearing, by: applicant, at: intake A2}
+- {do: recalculate-benefit, at: commission A2}
+- {do: wait, enter: {days: 30}}
+- {do: complain, by: applicant, at: intake A2}
+- {do: satisfy-complaint, at: intake A2}
+- {do: tell-circumstance, at: payments, enter: {number: person-2, ground: death}}
+- {do: keep-benefit, at: commission A2}
+- {do: undo-reduction, by: colleague, at: commission A2}
