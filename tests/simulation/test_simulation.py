@@ -22,6 +22,7 @@ from tests.support.variations import variations
 ERROR_CODES_BY_HISTORY = {
     "kept-sum-is-not-recalculated-with-a-covered-member": ["member-already-paid-for"],
     "late-invitation-leaves-time-to-sign": [],
+    "revoked-grant-is-not-resumed": ["grant-is-revoked"],
     "successor-stays-in-the-register": [],
     "stopped-successor-cannot-switch-to-a-granted-benefit": ["given-already"],
 }

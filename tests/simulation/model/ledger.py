@@ -351,12 +351,15 @@ class Ledger:
                 self._remove_stops(chain, stops)
 
     def resume(self, fact: Fact) -> None:
-        """A ground alone means a quashed revocation, or its quashed stop, or else its earliest report."""
+        """A ground alone means a revocation, or its quashed stop, or else its earliest report."""
         chain = self.get_chain(fact)
         won = [chain.contested.get(late.body["complaint"], ()) for late in self.in_transit if late.name == "quash"]
-        if {REVOKED} in won and fact.body["ground"] == law.CLAIMING_GROUND and "since" not in fact.body:
+        may_name_revocation = fact.body["ground"] == law.CLAIMING_GROUND and "since" not in fact.body
+        if may_name_revocation and {REVOKED} in won:
             self._undo_stops(fact, {REVOKED})
             return
+        if may_name_revocation and REVOKED in chain.stops:
+            raise Objection("only a won complaint undoes a revocation")
         arose = fact.body.get("since")
         since = arose and chain.find_first_stopped_month(Stop(arose, fact.body["ground"]))
         if not (stops := chain.find_stops(fact.case, fact.body["ground"], since)):
