@@ -197,6 +197,14 @@ class TestEntries:
         assert await signed.record("repayments", sum=SUM) is None
         assert (await signed.list_tasks(), await signed.get_reserved()) == ([], SUM)
 
+    async def test_surplus_needs_a_document_that_no_other_day_has(self, signed: Grant) -> None:
+        await signed.report("paid")
+        surplus = {"sum": "100", "surplus_confirmed": True}
+        assert await signed.record("repayments", reference="-", **surplus) == "surplus-needs-reference"
+        assert await signed.record("repayments", **surplus) is None
+        signed.office.clock.at += timedelta(days=1)
+        assert await signed.record("repayments", **surplus) == "contract-entry-repeated"
+
     async def test_surplus_of_a_repayment_is_paid_back(self, signed: Grant) -> None:
         await signed.report("paid")
         await revoke(signed.office, signed.application)

@@ -8,7 +8,7 @@ from services.commission.contract.domain import GrantContract
 from services.commission.payments.contract import api
 from services.commission.payments.contract.confirmation_values import describe_entry
 from services.commission.payments.contract.money import ContractMoney, find_contract_money
-from services.commission.payments.contract.refusals import ContractRepaymentExceedsDebt
+from services.commission.payments.contract.refusals import ContractEntryRepeated, ContractRepaymentExceedsDebt
 from shared.case.case import Case
 from shared.case.disputes.revocation import is_revoked_in_chain
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -47,7 +47,8 @@ def _offer_entry_commands(money: ContractMoney, today: date, language: Language)
             CandidateCommand("record-contract-repayment", api.record_contract_repayment, path)
             if balance.owed
             else CandidateCommand("record-contract-surplus", api.record_contract_repayment, path),
-            example=example | {"sum": "0.01", "surplus_confirmed": True},
+            example=example | {"sum": "0.01", "reference": "0", "surplus_confirmed": True},
+            example_refusals=(ContractEntryRepeated,),
             schema={"surplus_confirmed": checkbox_field(is_optional=True, shown_after=ContractRepaymentExceedsDebt)},
             omitted_fields=("voluntary",),
         )

@@ -7,7 +7,11 @@ from uuid import UUID
 from services.commission.benefits.confirmation.handlers import get_confirming_official
 from services.commission.benefits.entitlement.forfeits import require_may_give_back
 from services.commission.benefits.entitlement.payment_handlers import authorize_caller_as_executor
-from services.commission.benefits.entitlement.refusals import NoDebtToWriteOff, WriteOffExceedsDebt
+from services.commission.benefits.entitlement.refusals import (
+    NoDebtToWriteOff,
+    SurplusNeedsReference,
+    WriteOffExceedsDebt,
+)
 from services.commission.contract.values import EntryKind
 from services.commission.duties import require_not_barred_from_paying_case
 from services.commission.payments.contract import commands, refusals
@@ -44,16 +48,27 @@ async def record_repayment(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RecordContractRepayment
 ) -> str:
     money = await _load_money_for_executor(work, acting, application)
-    _require_new_entry(money, "repaid", None, command.sum, command)
-    _require_new_entry(money, "given-back", None, command.sum, command)
+    exceeds_debt = not command.voluntary and command.sum > money.balance.owed
+    day = None if exceeds_debt else command.on  # A document that was entered on another day must not be paid back.
+    _require_new_entry(money, "repaid", None, command.sum, day, command.reference)
+    _require_new_entry(money, "given-back", None, command.sum, day, command.reference)
     if command.voluntary:
         require_may_give_back(money.case, command.sum, money.balance.kept, money.balance.owed)
         return await _record_entry(work, acting, money, "given-back", None, command.sum, command)
-    surplus = money.balance.calculate_surplus(command.sum)
-    is_confirmed = command.surplus_confirmed or get_confirming_official(acting)  # The request shows the surplus.
-    if command.sum > (owed := money.balance.owed) and not is_confirmed:
-        raise refusals.ContractRepaymentExceedsDebt(owed=f"{owed:.2f}", surplus=f"{surplus:.2f}")
+    if exceeds_debt:
+        _require_surplus_confirmed(acting, money, command)
     return await _record_entry(work, acting, money, "repaid", None, command.sum, command)
+
+
+def _require_surplus_confirmed(
+    acting: ActorContext, money: ContractMoney, command: commands.RecordContractRepayment
+) -> None:
+    """A second official sees and confirms a surplus that arose while the entry waited."""
+    if not (command.surplus_confirmed or get_confirming_official(acting)):
+        owed, surplus = money.balance.owed, money.balance.calculate_surplus(command.sum)
+        raise refusals.ContractRepaymentExceedsDebt(owed=f"{owed:.2f}", surplus=f"{surplus:.2f}")
+    if not identify_bank_document(command.reference):
+        raise SurplusNeedsReference
 
 
 async def write_off_debt(
@@ -127,16 +142,17 @@ def _get_order_to_record(
     if not state.is_in_conflict:
         if state.outcome == kind:
             raise refusals.ContractEntryRepeated
-        _require_new_entry(money, kind, number, state.order.sum, document)
+        _require_new_entry(money, kind, number, state.order.sum, document.on, document.reference)
     return state
 
 
 def _require_new_entry(
-    money: ContractMoney, kind: EntryKind, order: int | None, amount: Decimal, document: commands.BankDocument
+    money: ContractMoney, kind: EntryKind, order: int | None, amount: Decimal, on: date | None, reference: str
 ) -> None:
-    standing = (entry for entry in money.contract.entries.values() if entry.reversal is None)
-    alike = (one for one in standing if (one.kind, one.order, one.sum, one.on) == (kind, order, amount, document.on))
-    if identify_bank_document(document.reference) in (identify_bank_document(entry.reference) for entry in alike):
+    """Without `on`, any day matches."""
+    standing = (one for one in money.contract.entries.values() if one.reversal is None and on in (None, one.on))
+    alike = (one for one in standing if (one.kind, one.order, one.sum) == (kind, order, amount))
+    if identify_bank_document(reference) in (identify_bank_document(entry.reference) for entry in alike):
         raise refusals.ContractEntryRepeated
 
 
