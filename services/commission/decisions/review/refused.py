@@ -69,13 +69,10 @@ async def find_causes_of_refusal(work: UnitOfWork, case: Case, refusal: Calculat
 
 def _speaks_against_refusal(case: Case, refusal: CalculatedRefusal, calculator: Calculator) -> bool:
     """A ground can cease to hold although the sum of a later month has no result."""
+    holds = check_grounds(calculator)  # A failed payment would leave provisional figures in the calculator.
     try:
         advice = calculate_grant(calculator)
     except CALCULATION_FAILURES:
-        fresh = Calculator(
-            case.edition, calculator.answers, calculator.received, calculator.decided, calculator.entered
-        )
-        holds = check_grounds(fresh)
         return holds.get(refusal.ground or "") is False and not any(holds.values())
     if _gives_nothing(case, advice):
         return False
