@@ -134,6 +134,9 @@ class NoticeRecord:
             self._records_in_transit.clear()
 
     def _note_notice(self, case: KnownCase, event: Json, notice: Notice) -> None:
+        earlier_draft = self.limits.get((case.name, "contract")) if event["type"] == "ContractDrawn" else None
+        if earlier_draft and earlier_draft.id in self.mail.accepted:  # A redraft is not e-mailed again.
+            self.mail.accepted[notice.id] = self.mail.accepted[earlier_draft.id]
         match event:
             case {"type": name} if name in RIGHT_BY_NOTICE:
                 self.limits[case.name, RIGHT_BY_NOTICE[name]] = notice

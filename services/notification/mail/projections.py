@@ -1,6 +1,7 @@
 """The read model of pending e-mails to applicants: one row per message or result that still has to be e-mailed.
 
-A message is no longer listed once it is delivered or its delivery is given up.
+A message is no longer listed once it is delivered or its delivery is given up. One that follows from another, as the
+invitation to sign follows from the decision, is listed only after that, so that they arrive in order.
 """
 
 from datetime import UTC, datetime
@@ -8,6 +9,7 @@ from uuid import UUID
 
 from services.notification.cabinet.messages import build_messages_with_trigger_events
 from services.notification.cabinet.projections import SERVICE_NAME
+from services.notification.mail.selection import is_emailed
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.contracts.notification import NoticeDelivered, NoticeNotDelivered
 from shared.contracts.result_mail import ResultCopyOrdered
@@ -32,17 +34,19 @@ def build_pending_mail_rows(subject: str, rows: list[EventRow], context: Project
     bodies = [f.body for f in case.events.values()]
     finished_ids = {str(b.message) for b in bodies if isinstance(b, NoticeDelivered | NoticeNotDelivered)}
     recorded = {r.id: r.at for r in rows}
-    triggers = {message["id"]: trigger for trigger, message in build_messages_with_trigger_events(case)}
+    messages = build_messages_with_trigger_events(case)
+    triggers = {message["id"]: trigger for trigger, message in messages if is_emailed(case, message)}
     triggers |= {str(f.id): f for f in case.events.values() if isinstance(f.body, ResultCopyOrdered)}
     unsent = {message: trigger for message, trigger in triggers.items() if message not in finished_ids}
     return [
         {"subject": subject, "message": message, "recorded_at": recorded[trigger.id]}
         for message, trigger in unsent.items()
+        if str(trigger.id) == message or str(trigger.id) not in unsent
     ]
 
 
 PENDING_MAIL_PROJECTION = Projection(
-    "mail", CREATE_TABLE_SQL, is_case_event, load_projection_context, build_pending_mail_rows, fold_version=5
+    "mail", CREATE_TABLE_SQL, is_case_event, load_projection_context, build_pending_mail_rows, fold_version=6
 )
 
 

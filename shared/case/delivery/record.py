@@ -7,6 +7,7 @@ from uuid import UUID
 
 from shared.case.case import Case
 from shared.case.events import CaseEvent
+from shared.contracts.commission import ContractDrawn
 from shared.contracts.conversation import MessagePosted
 from shared.contracts.delivery import NoticeHandedOver, NoticeShown, SmsDelivered
 from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived
@@ -43,7 +44,7 @@ def find_delivery(case: Case, notice: UUID, sent_at: datetime) -> Delivery | Non
     denial = find_latest_record(case, notice)
     found = (
         Delivery(way, max(at, sent_at))
-        for event, way, at in _iter_deliveries(case, notice)
+        for event, way, at in (*_iter_deliveries(case, notice), *iter_emails_about_earlier_drafts(case, notice))
         if denial is None or way in ("cabinet", "reply") or _is_later(event, denial)
     )
     return min(found, key=lambda one: (one.at, one.way), default=record)
@@ -60,6 +61,18 @@ def find_hand_over(case: Case, notice: UUID) -> Delivery | None:
 def find_latest_record(case: Case, notice: UUID) -> CaseEvent | None:
     records = (e for e in case.events.values() if type(e.body) is NoticeHandedOver and e.body.message == notice)
     return max(records, key=lambda event: event.version, default=None)
+
+
+def iter_emails_about_earlier_drafts(case: Case, notice: UUID) -> Iterator[tuple[CaseEvent, NoticeWay, datetime]]:
+    """A redrafted contract is not e-mailed again. An earlier e-mail delivers it, unless an official has corrected that."""
+    redraft = case.events.get(notice)
+    if redraft is None or not isinstance(redraft.body, ContractDrawn):
+        return
+    drafts = (e for e in case.events.values() if isinstance(e.body, ContractDrawn) and e.version < redraft.version)
+    for draft in sorted(drafts, key=lambda event: event.version, reverse=True):
+        if find_latest_record(case, draft.id):
+            return
+        yield from ((event, way, at) for event, way, at in _iter_deliveries(case, draft.id) if way == "email")
 
 
 def _is_later(event: CaseEvent, other: CaseEvent) -> bool:
