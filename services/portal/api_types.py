@@ -644,6 +644,7 @@ class ApplicationStateResponse(TypedDict):
     contradictions: list[LegalContradictionResponse]
     has_obligations: bool
     is_calculated: bool
+    how_to_repay: str | None
 
 
 @final
@@ -675,6 +676,7 @@ class ReceivedBenefitResponse(TypedDict):
     sent_back: bool
     next: str | None
     remainder: str | None
+    arrears: str | None
     stopped: str | None
     since: str | None
     overpaid: str
@@ -4361,6 +4363,7 @@ class ApplicationStateForOfficialResponse(TypedDict):
     contradictions: list[LegalContradictionResponse]
     has_obligations: bool
     is_calculated: bool
+    how_to_repay: str | None
     executor: Official | None
     withheld: bool
     refusal_schedule: RefusalScheduleResponse | None

@@ -9,15 +9,20 @@ import pytest
 
 from services.notification.main import create_applicant_account_api_app
 from services.notification.received.projections import fetch_benefits_of_person
-from shared.contracts.commission import Giving
+from services.notification.received.schemas import build_benefit_response_for_applicant
+from shared.case.money.payment_status import get_granted_benefit
+from shared.contracts.commission import Giving, PaymentMade
 from shared.contracts.common import PublicFact
+from shared.contracts.money import Standing
 from shared.contracts.people import ListedPerson, PeopleGranted, PeopleListed, part_of
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.store.event_store import NewEventRow
 from shared.transport.inbox_insert import insert_events_from_other_services
+from tests.notification.case_of_today import CaseOfToday
 from tests.notification.harness import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.support.apis import build_with_borrowed_routes
+from tests.support.law_today import local_time
 
 EVENT_TIME = datetime(2016, 4, 20, 5, tzinfo=UTC)
 BENEFIT = Giving(what="war-equated", count="5", sum="10605.00", first=date(2016, 5, 1), people=1, total="10605.00")
@@ -94,3 +99,15 @@ async def test_benefit_is_omitted_until_its_registration_arrives(
     await list_part.publish_grant()
     response = await get_received(cabinet_client, list_part.person)
     assert (response.status_code, response.json()) == (200, [])
+
+
+@pytest.mark.parametrize(("due_month", "arrears"), [(3, "4325.00"), (4, None)])
+def test_refund_with_a_paid_month_is_not_its_next_payment(due_month: int, arrears: str | None) -> None:
+    monthly = {"what": "taught-at-home", "count": "1", "sum": "4325.00", "total": "8650.00", "every": "month"}
+    story = CaseOfToday().bring_to_decision().grant(payments=2, **monthly)
+    standing = Standing(due=(date(2026, due_month, 1),), sums=("4325.00",), owed="0.00")
+    paid_at = local_time("2026-03-11 10:00")
+    story.add(PaymentMade(happened_at=paid_at, months=(date(2026, 3, 1),), sum="4325.00", standing=standing))
+    gives = get_granted_benefit(story.case)
+    assert gives
+    assert build_benefit_response_for_applicant(story.case, gives, "en").arrears == arrears

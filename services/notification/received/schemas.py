@@ -1,6 +1,7 @@
 """The response schema of a benefit that a person receives, through a beneficiary list or their own application."""
 
 from datetime import date, datetime
+from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
@@ -17,13 +18,14 @@ from shared.case.money.payment_status import (
     ZERO_TENGE,
     calculate_payment_status,
     describe_debt,
+    get_granted_sum_by_month,
     get_titles_of_reasons_to_stop_benefit,
     list_uncancelled_returns,
 )
 from shared.case.successors import find_grant_replaced_event
 from shared.case.takeover import find_time_of_old_payment
 from shared.contracts.commission import ApplicationDetermined, Giving, PaymentMade
-from shared.contracts.money import ShareChanged, Standing
+from shared.contracts.money import PaymentWithheld, ShareChanged, Standing
 from shared.contracts.people import ListPaid
 from shared.contracts.schema_names import published_as
 from shared.kernel.store.event_store import EventRow
@@ -74,6 +76,7 @@ class ReceivedBenefitResponse(BaseModel):
     sent_back: bool
     next: date | None
     remainder: str | None = Field(None, description="What is still due of a one-time sum that was partly sent")
+    arrears: str | None = Field(None, description="What is still due for months that were paid: a raise or a refund")
     stopped: str | None
     since: date | None
     overpaid: str
@@ -129,6 +132,19 @@ def build_benefit_response_for_applicant(case: Case, gives: Giving, language: La
     )
 
 
+def _sum_arrears(case: Case, gives: Giving, status: Standing) -> str | None:
+    """A month that was paid in an earlier case has no event here, but then its due sum differs from the granted one."""
+    bodies = (event.body for event in case.events.values())
+    paid = {month for body in bodies if isinstance(body, PaymentMade | PaymentWithheld) for month in body.months}
+    granted = get_granted_sum_by_month(gives)
+    sums = [
+        due
+        for month, due in zip(status.due, map(Decimal, status.sums), strict=False)
+        if not gives.every or month in paid or due != granted.get(month)
+    ]
+    return f"{sum(sums):.2f}" if sums else None
+
+
 def _build_received_benefit_response(
     case: Case, gives: Giving, status: Standing, paid_at: datetime | None, language: Language, **extra_fields: Any
 ) -> ReceivedBenefitResponse:
@@ -153,6 +169,7 @@ def _build_received_benefit_response(
         paid_at=paid_at and paid_at.astimezone(case.calendar.zone),
         next=min(status.due, default=None),
         remainder=status.sums[0] if paid_at and status.sums and not gives.every else None,
+        arrears=_sum_arrears(case, gives, status) if paid_at else None,
         stopped=status.ground and get_titles_of_reasons_to_stop_benefit(case, language)[status.ground],
         since=status.since,
         **describe_debt(status),

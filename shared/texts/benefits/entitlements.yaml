@@ -24,9 +24,9 @@ commands:
     routine: true
     title: {kk: "Банк ақшаны қайтарды", ru: "Банк вернул выплату", en: "Record a payment returned by the bank"}
     effect:
-      kk: Бұл айдың ақшасы қайтадан төленуге тиіс болады. Ол шот қайта енгізілгеннен кейін жіберіледі.
-      ru: Этот месяц снова подлежит выплате. Деньги отправят, когда счёт введут заново.
-      en: The payment for that month becomes due again. It is sent once the account has been entered again.
+      kk: Бұл айдың ақшасы, алушыға әлі тиесілі болса, қайтадан төленуге тиіс болады. Ол шот қайта енгізілгеннен кейін жіберіледі. Шот бұрын ауыстырылса немесе мекеме бұл төлемді жүргізбеуді өзі сұраса, қайта енгізудің қажеті жоқ.
+      ru: Этот месяц снова подлежит выплате, если он ещё положен получателю. Деньги отправят, когда счёт введут заново. Вводить его не нужно, если счёт уже заменён или учреждение само просило не проводить эту выплату.
+      en: The payment for that month becomes due again, if it is still granted. It is sent once the account has been entered again. That is not needed if the account was already replaced, or if the office had asked not to make this payment.
     done: {kk: "Банктің ақшаны қайтарғаны жазылды", ru: "Возврат из банка записан", en: "The bank's return is recorded"}
     fields:
       month: {title: {kk: "Қай айдікі", ru: "За какой месяц", en: "For which month"}}
@@ -116,9 +116,9 @@ commands:
     routine: true
     title: {kk: "Қате жазылған қайтарудың күшін жою", ru: "Отменить ошибочную запись о возврате", en: "Undo a wrongly entered repayment"}
     effect:
-      kk: Бұл қайтару есептелмейді, қарыз сонша өседі. Содан кейін дұрыс соманы жазыңыз.
-      ru: Этот возврат не считается, долг вырастет на эту сумму. Затем запишите верную.
-      en: The repayment no longer counts, and that amount is owed again. Then enter the correct amount.
+      kk: Бұл қайтару есептелмейді. Ол жапқан борыш қайта пайда болады. Ерікті қайтару борыш туғызбайды, ол азайтқан көмек қалпына келеді. Содан кейін дұрыс соманы жазыңыз.
+      ru: Этот возврат не считается. Долг, который он погасил, возникнет снова. Если возврат был добровольным, долга не будет, а уменьшенная им помощь восстановится. Затем запишите верную сумму.
+      en: The repayment no longer counts, and a debt that it settled is owed again. A voluntary return leaves no debt, and the benefit that it lowered is restored. Then enter the correct amount.
     done: {kk: "Қайтару туралы жазбаның күші жойылды", ru: "Запись о возврате отменена", en: "The repayment entry is undone"}
     fields:
       repayment: {title: {kk: "Қайтару: нөмірі, күні, теңге", ru: "Возврат: номер, день, тенге", en: "Repayment: number, day, tenge"}}

@@ -17,9 +17,9 @@ commands:
   record-share-sent-back:
     title: {kk: "Банк біреудің ақшасын қайтарды", ru: "Банк вернул чью-то выплату", en: "Record a person's payment returned by the bank"}
     effect:
-      kk: Ақша қайтадан төленуге тиіс болады. Бұл адам шоты қайта енгізілгеннен кейін төлем тізіміне кіреді.
-      ru: Сумма снова подлежит выплате. Человек войдёт в платёжный список, когда его счёт введут заново.
-      en: The sum becomes due again. This person goes on a pay list once their account has been entered again.
+      kk: Ақша қайтадан төленуге тиіс болады. Бұл адам шоты қайта енгізілгеннен кейін төлем тізіміне кіреді; шот бұрын ауыстырылса, бірден кіреді.
+      ru: Сумма снова подлежит выплате. Человек войдёт в платёжный список, когда его счёт введут заново, а если счёт уже заменён, то сразу.
+      en: The sum becomes due again. This person goes on a pay list once their account has been entered again, or at once if it was already replaced.
     done: {kk: "Банктің ақшаны қайтарғаны жазылды", ru: "Возврат из банка записан", en: "The bank's return is recorded"}
 
 problems:
