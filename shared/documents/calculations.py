@@ -25,6 +25,20 @@ def add_calculation(
     return replace(document, values=values)
 
 
+def add_calculation_to_refusal(
+    document: PdfDocument,
+    procedure: Procedure,
+    ground: str | None,
+    calculation: Calculation | None,
+    departure: Departure | None = None,
+) -> PdfDocument:
+    """Add the calculation only if the refusal rests on it, or if the head explains a departure from it."""
+    is_ground = (
+        calculation and calculation.outcome == "refuse" and (ground in calculation.grounds or not calculation.grounds)
+    )
+    return add_calculation(document, procedure, calculation, departure) if is_ground or departure else document
+
+
 def _describe(procedure: Procedure, calculation: Calculation, language: Language) -> dict[str, object]:
     summary = summarise_calculation(procedure, calculation, language)
     payments = [

@@ -8,15 +8,16 @@ from typing import Any
 from shared.case.case import Case
 from shared.case.disputes.hearing import find_latest_hearing, list_refusal_announcements
 from shared.case.disputes.refusal_grounds import find_refusal_ground
-from shared.case.disputes.remedies import Refusal, describe_remedies_against_refusal
+from shared.case.disputes.remedies import Refusal, describe_legal_basis
 from shared.case.people.officials import load_official_name
 from shared.contracts.hearing import ApplicantObjected, ObjectionAnswer, RefusalIntended
-from shared.documents.calculations import add_calculation
+from shared.documents.calculations import add_calculation_to_refusal
 from shared.documents.decisions import build_decision_template_values
 from shared.documents.issuing import DocumentIssuer, StoredDocument, build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import format_datetime_in_case_time_zone, to_bilingual_text
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.display_names import format_time_limit
 from shared.procedure.general_law import find_hearing_time_limits
 from shared.texts.paragraphs import format_paragraph_reference
 
@@ -34,20 +35,26 @@ def build_preliminary_decision(
         **build_decision_template_values(case, step.kind, intent.reasons.text, official, at),
         **({} if official else {"signers": (), "signed": ()}),
         "ground": to_bilingual_text(ground.title) if ground else None,
-        "basis": describe_remedies_against_refusal(case, Refusal(step.code, intent.ground, at))["basis"],
+        "basis": describe_legal_basis(case, Refusal(step.code, intent.ground, at), is_preliminary=True),
         **build_hearing_values(case, day, intent.object_until),
     }
     document = PdfDocument(
         PRELIMINARY_DECISION_KIND, case.edition, day, values, specimen, office=case.get_step_office(step)
     )
-    return add_calculation(document, case.procedure, intent.calculation, intent.departure)
+    return add_calculation_to_refusal(document, case.procedure, intent.ground, intent.calculation, intent.departure)
 
 
 def build_hearing_values(case: Case, announced_on: date, object_until: datetime) -> dict[str, Any]:
+    """A person who did not apply online may get the paper days later, so it also states the period: `object_within`."""
     rule = find_hearing_time_limits(announced_on)
     assert rule, "an announcement needs the law of its day"
     return {
         "object_until": format_datetime_in_case_time_zone(case, object_until),
+        **(
+            {}
+            if case.registered.channel == "portal"
+            else {"object_within": to_bilingual_text(format_time_limit(rule.object))}
+        ),
         "law": {language: format_paragraph_reference(rule.paragraph, language) for language in ("kk", "ru")},
     }
 

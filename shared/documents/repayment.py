@@ -1,8 +1,11 @@
 """Tells a recipient where to return money."""
 
+from dataclasses import replace
+
 from shared.case.case import Case
 from shared.case.money.benefit_texts import TextByLanguage
 from shared.documents.published import load_act_document_settings
+from shared.documents.rendering import PdfDocument
 from shared.documents.requisites import find_party_official_details
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import LANGUAGES
@@ -25,3 +28,7 @@ async def describe_how_to_repay(work: UnitOfWork, case: Case) -> TextByLanguage:
     codes = ["payee-with-bin" if details.bin else "payee", "account"] if details.account else ["ask-for-account"]
     texts = [load_display_names("repayment")[code] for code in (*codes, "purpose")]
     return {language: " ".join(text.render(language, params) for text in texts) for language in LANGUAGES}
+
+
+async def add_how_to_repay(work: UnitOfWork, case: Case, document: PdfDocument) -> PdfDocument:
+    return replace(document, values={**document.values, "how_to_repay": await describe_how_to_repay(work, case)})

@@ -18,7 +18,7 @@ class CalculationLine(BaseModel):
     title: str
     value: str
     working: str
-    source: str = Field(description="The paragraph, a figure's source, or a note that the rule is assumed")
+    source: str = Field(description="The paragraph or a figure's source; empty if the rule cites none")
 
 
 class CalculationSummary(BaseModel):

@@ -23,7 +23,7 @@ _SHOWN_DECIMALS_OF_ROUNDED_NUMBER = 2
 
 
 class ExplainedLine(NamedTuple):
-    """One line of an explanation. `source` is its paragraph, a figure's source, or a note that it is assumed."""
+    """One line of an explanation. `source` is its paragraph or a figure's source, if it has one."""
 
     title: str
     value: str
@@ -87,7 +87,7 @@ class _Renderer:
         value, working = self._fill(line.value), self._fill(line.working)
         if line.kind in ("ground", "benefit"):
             value = self.say("applies" if line.value == "{true}" else "does-not-apply")
-        source = format_paragraph_reference(line.paragraph, self.language) if line.paragraph else self.say("assumed")
+        source = format_paragraph_reference(line.paragraph, self.language) if line.paragraph else ""
         return ExplainedLine(title, value, "" if working == value else working, source)
 
     def describe_rows(self, rows: str, numbers: Sequence[int]) -> str:

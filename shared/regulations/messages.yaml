@@ -445,9 +445,9 @@ grant-owed:
   values: [sum]
   title: {kk: "Шарт бойынша берешек бар", ru: "По договору возник долг", en: "You owe money under the contract"}
   text:
-    kk: "Берешек: {sum} теңге. Оны қалай қайтару керегін мекемеден сұраңыз. Күшін жою туралы шағым қаралып жатқанда, ол талап етілмейді."
-    ru: "Долг: {sum} тенге. Как его вернуть, узнайте в учреждении. Пока рассматривается жалоба на отмену, его не требуют."
-    en: "The debt is {sum} tenge. Ask the department how to repay it. It is not collected while a complaint about a cancellation is open."
+    kk: "Берешек: {sum} теңге. Күшін жою туралы шағым қаралып жатқанда, ол талап етілмейді."
+    ru: "Долг: {sum} тенге. Пока рассматривается жалоба на отмену, его не требуют."
+    en: "The debt is {sum} tenge. It is not collected while a complaint about a cancellation is open."
 grant-restored:
   title: {kk: "Шарт қалпына келтірілді", ru: "Договор восстановлен", en: "Your contract is restored"}
   text:

@@ -76,7 +76,9 @@ def build_notice_document(
     outcome = _find_outcome_announced_to_applicant(case.events[UUID(event_id)])
     as_sent = case if signature else _rewind_to_notice(case, case.events[UUID(event_id)])
     if as_sent and outcome == "granted":
-        params |= _describe_signing(as_sent)
+        notified = case.events[UUID(event_id)].body
+        is_undelivered = bool(signature) and isinstance(notified, ApplicantNotified) and notified.awaits_hand_over
+        params |= _describe_signing(as_sent, is_undelivered=is_undelivered)
     printed = {**notice_message, "params": params}
     values = {
         **build_letter_values(case, printed, at),
@@ -100,9 +102,11 @@ def _rewind_to_notice(case: Case, notice: CaseEvent) -> Case | None:
     return case.copy_with_events([*CaseEventSet(events).get_transitive_event_dependencies(notice), *pauses])
 
 
-def _describe_signing(case: Case) -> dict[str, Any]:
+def _describe_signing(case: Case, *, is_undelivered: bool) -> dict[str, Any]:
     turn = next((turn for turn in list_applicant_turns(case) if turn.action == "sign-contract"), None)
-    return {"next_step": {language: describe_turn(case, turn, language) for language in LANGUAGES}} if turn else {}
+    if turn is None:
+        return {}
+    return {"next_step": {one: describe_turn(case, turn, one, is_undelivered=is_undelivered) for one in LANGUAGES}}
 
 
 def build_letter_values(case: Case, message: dict[str, Any], at: datetime) -> dict[str, Any]:

@@ -17,6 +17,7 @@ from shared.case.money.recalculations import get_current_benefit
 from shared.case.obligations.grant import get_earlier_obligations
 from shared.case.obligations.reviews import CLOSED_STATES, list_reviews
 from shared.case.successors import get_contract_sum
+from shared.procedure.display_names import format_time_limit
 from shared.texts.amounts import format_money
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
@@ -86,17 +87,22 @@ def _describe(turn: str, action: str, due: str | None = None) -> dict[str, Any]:
     return {"turn": turn, "action": action, "title": title, "how": None, "due": due}
 
 
-def describe_turn(case: Case, turn: ApplicantTurn, language: Language) -> str:
-    """Return the paragraph with which a letter or an e-mail tells the applicant what to do."""
+def describe_turn(case: Case, turn: ApplicantTurn, language: Language, *, is_undelivered: bool = False) -> str:
+    """Return the paragraph with which a letter or an e-mail tells the applicant what to do.
+
+    A letter that `is_undelivered` may be handed over after its deadline, so it leads with the period.
+    """
     texts = load_display_names("next-step")
     sentences = [texts["lead"].render(language, {"title": getattr(texts[turn.action], language).lower()})]
     if turn.due:
         local = turn.due.astimezone(case.calendar.zone)
-        sentences.append(
-            texts["due"].render(language, {"day": format_day(local.date(), language), "time": f"{local:%H:%M}"})
-        )
-        if case.registered.channel != "portal":
-            sentences.append(getattr(texts["counted-from-delivery"], language))
+        due = {"day": format_day(local.date(), language), "time": f"{local:%H:%M}"}
+        if turn.term and is_undelivered:
+            sentences.append(texts["within"].render(language, {"term": format_time_limit(turn.term), **due}))
+        else:
+            sentences.append(texts["due"].render(language, due))
+            if case.registered.channel != "portal":
+                sentences.append(getattr(texts["counted-from-delivery"], language))
     sentences.append(getattr(texts[f"{turn.action}-how"], language))
     is_paid_by_contract = turn.action == "sign-contract" and pays_by_contract(case.procedure)
     if is_paid_by_contract and Decimal(amount := get_contract_sum(case) or "0"):

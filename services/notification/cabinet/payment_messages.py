@@ -81,6 +81,10 @@ def _select_contract_balance_message(case: Case, body: ContractBalanceChanged) -
     return None
 
 
+def claims_money(message: Mapping[str, Any]) -> bool:
+    return "owed" in message["params"] or message["template"] in ("grant-owed", "repayment-demanded")
+
+
 def format_money_for_message(amount: str) -> str | None:
     """Format an amount of money for a message. Return None if the amount was erased with the applicant's personal data."""
     return format_money(amount) if amount else None

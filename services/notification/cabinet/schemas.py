@@ -443,6 +443,11 @@ class ApplicationStateResponse(BaseModel):
     contradictions: list[LegalContradictionResponse]
     has_obligations: bool = Field(False, description="Intake has obligations, demands or voluntary returns to show")
     is_calculated: bool = Field(False, description="The commission service explains its `calculations`")
+    how_to_repay: str | None = Field(
+        None,
+        description="The account and the payment's purpose for a debt. Only the applicant's own GET has it",
+        exclude_if=lambda text: text is None,
+    )
 
 
 @published_as("Opened")

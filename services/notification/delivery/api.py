@@ -7,6 +7,7 @@ from fastapi import APIRouter, Depends, Request, Response
 from pydantic import AwareDatetime
 from pydantic_core import from_json
 
+from services.notification.cabinet.payment_messages import claims_money
 from services.notification.delivery import projections
 from services.notification.delivery.papers import build_letter
 from services.notification.delivery.queries import describe_deliveries, describe_task
@@ -20,6 +21,7 @@ from shared.case.people.read_access import (
     CasePart,
     require_may_read_case_part,
 )
+from shared.documents.repayment import add_how_to_repay
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -77,11 +79,14 @@ async def list_notice_deliveries(
     **PDF_ROUTE_OPTIONS,
 )
 async def download_notice_letter(request: Request, application: UUID, notice: UUID, caller: CaseReader) -> Response:
-    _, case = await _open_case(request, caller, application)
+    work, case = await _open_case(request, caller, application)
     if (found := find_notice(case, notice)) is None:
         raise NotFound
     await log_data_access(request, caller, [application])
-    return await serve_pdf(request, build_letter(case, found, is_demo_installation(request)), None)
+    letter = build_letter(case, found, is_demo_installation(request))
+    if claims_money(found.message):
+        letter = await add_how_to_repay(work, case, letter)
+    return await serve_pdf(request, letter, None)
 
 
 async def _open_case(request: Request, caller: Caller, application: UUID) -> tuple[UnitOfWork, Case]:

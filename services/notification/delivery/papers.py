@@ -67,7 +67,10 @@ def build_letter(case: Case, notice: Notice, specimen: bool) -> PdfDocument:
     """Build the letter with the notice's message and what the applicant is to do."""
     message = _spell_out_question(case, notice)
     if turn := find_turn_of_notice(case, notice.id):
-        step = {language: describe_turn(case, turn, language) for language in LANGUAGES}
+        step = {
+            language: describe_turn(case, turn, language, is_undelivered=notice.delivery is None)
+            for language in LANGUAGES
+        }
         repeated = () if "says" in message else ("due", "until", "place")  # An act's own sentence may say more.
         params = {name: value for name, value in message["params"].items() if name not in repeated}
         message = {**message, "params": {**params, "next_step": step}}

@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from services.notification.cabinet.documents import describe_how_to_complain_or_reapply
 from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.next_step import describe_turn
+from services.notification.cabinet.payment_messages import claims_money
 from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.cabinet.turns import list_applicant_turns
 from services.notification.mail.contact import load_applicant_contact
@@ -37,6 +38,7 @@ from shared.contracts.result_mail import ResultCopyOrdered
 from shared.contracts.revocations import GrantRevoked
 from shared.documents.complaint_notes import load_and_add_appeal_authority_to_texts
 from shared.documents.issuing import build_pdf_file_name
+from shared.documents.repayment import describe_how_to_repay
 from shared.documents.result_copies import MAX_MAILED_RESULT_MEGABYTES, load_result_files_from_events
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
@@ -96,6 +98,7 @@ async def compose_email_to_applicant(
     paragraphs = [
         rendered["text"],
         *(describe_turn(case, turn, language) for turn in turns[:1]),
+        *([(await describe_how_to_repay(work, case))[language]] if claims_money(content) else []),
         *(text[language] for text in remedies.values()),
         *_build_document_links_paragraph(case, language),
         build_email_footer(case, await load_office_details(work, case.registered.provider), language),

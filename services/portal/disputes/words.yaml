@@ -86,6 +86,7 @@ demand-stop-warning:
   ru: "Выплаченное за прекращённые месяцы тоже придётся вернуть."
   en: "What was paid for the stopped months would have to be returned too."
 demand-of: {kk: "Талап, {0}", ru: "Требование от {0}", en: "The demand of {0}"}
+where-to-repay: {kk: "Ақшаны қайда қайтару керек", ru: "Куда вернуть деньги", en: "Where to return the money"}
 demand-repay-by: {kk: "Қайтарудың соңғы күні", ru: "Последний день возврата", en: "Last day to return it"}
 demand-cancelled: {kk: "Күші жойылды", ru: "Отменено", en: "Cancelled"}
 demand-to-lift:

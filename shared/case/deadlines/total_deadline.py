@@ -3,30 +3,30 @@
 That time limit does not run during pauses or while the case waits for the applicant.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 
 from shared.calendar.deadline import CalculatedDeadline, TimeLimitPause, compute_deadline
 from shared.calendar.explanation import format_utc
 from shared.case.case import Case, encode_deadline_reasons
 from shared.contracts.common import Because
-from shared.procedure.format import TimeLimitStartPoint
 
 BRING_DOCUMENTS_STEP_KIND = "bring"
 """The kind of step in which the applicant has to bring documents."""
 
 
 def calculate_overall_case_deadline(
-    case: Case, receipt: datetime, pauses: Sequence[TimeLimitPause] = ()
+    case: Case, moments: Mapping[str, datetime], pauses: Sequence[TimeLimitPause] = ()
 ) -> CalculatedDeadline | None:
     """Return the overall deadline by which the whole case must be completed.
 
-    Return None unless the act sets a total time limit that starts when the application is received.
+    Return None unless the act sets a total time limit that starts at one of the registration's `moments`, such as the
+    receipt or the close of the call.
     """
     total = case.procedure.total
-    if total is None or total.runs_from != TimeLimitStartPoint(moment="receipt"):
+    if total is None or (start := moments.get(total.runs_from.moment or "")) is None:
         return None
-    return compute_deadline(receipt, total.term, case.calendar, pauses)
+    return compute_deadline(start, total.term, case.calendar, pauses)
 
 
 def get_overall_case_deadline(case: Case) -> tuple[datetime | None, tuple[Because, ...]]:
@@ -42,7 +42,7 @@ def get_overall_case_deadline(case: Case) -> tuple[datetime | None, tuple[Becaus
     calendar_changed = calendar_version != case.calendar.version
     pauses = _collect_pauses_of_overall_time_limit(case)
     if not (calendar_changed or pauses) or not (
-        deadline := calculate_overall_case_deadline(case, registration.moments["receipt"], pauses)
+        deadline := calculate_overall_case_deadline(case, registration.moments, pauses)
     ):
         return registration.total_due, registration.total_because
     if not calendar_changed or registration.total_due in (None, deadline.at):

@@ -53,7 +53,7 @@ def describe_remedies_against_refusal(case: Case, refusal: Refusal) -> dict[str,
     The keys are `basis`, `complaint`, `term` and `again`. `term` is missing if no rule on complaints is known for the
     refusal's date.
     """
-    texts = {"basis": _describe_legal_basis(case, refusal)}
+    texts = {"basis": describe_legal_basis(case, refusal)}
     if rule := find_complaint_time_limits(case.calendar.to_local_date(refusal.at)):
         pass_on, within = (format_time_limit(term).text_by_language for term in (rule.pass_on, rule.within))
         texts["complaint"] = _format_remedy_text("complaint", pass_on=pass_on)
@@ -127,7 +127,7 @@ def _get_paragraph_of_refusal_ground(case: Case, refusal: Refusal) -> str | None
     return ground.paragraph if ground else None
 
 
-def _describe_legal_basis(case: Case, refusal: Refusal) -> TextByLanguage:
+def describe_legal_basis(case: Case, refusal: Refusal, *, is_preliminary: bool = False) -> TextByLanguage:
     """Return a sentence that cites the legal basis of a refusal, in each language.
 
     It cites the paragraph of the refusal's ground. If there is none, it cites the paragraph of the refusing step.
@@ -139,8 +139,9 @@ def _describe_legal_basis(case: Case, refusal: Refusal) -> TextByLanguage:
             "basis-in-general-law", source=_cite_legal_paragraph_in_all_languages(ground.paragraph)
         )
     paragraph = _get_paragraph_of_refusal_ground(case, refusal) or case.get_step_action(refusal.step).paragraph
+    code = "preliminary-basis" if is_preliminary else "basis"
     return _format_remedy_text(
-        "basis" if paragraph else "basis-without-paragraph",
+        code if paragraph else f"{code}-without-paragraph",
         title=act.title.text_by_language,
         adopted=f"{act.adopted:%d.%m.%Y}",
         number=act.number,

@@ -10,8 +10,14 @@
 
 #ru[#claim.your-ru № #said.application #said.received.ru на государственную услугу #named(said.service.ru): *вам предъявляется следующее требование.* О намерении объявлено #said.announced.ru.]
 
-#demanded(said.demand, (both([Қайтарудың соңғы күні], [Последний день возврата]), pair(said.repay_by)))
-#if "sum" in said.demand { block(both([Аудару деректемелерін мекемеден біліңіз.], [Реквизиты для перевода узнайте в учреждении.])) }
+#demanded(said.demand, if "repay_within" in said {
+  (both([Қайтару мерзімі], [Срок возврата]), both(
+    [алған күннен бастап #said.repay_within.kk\; шыққан күні алсаңыз – #said.repay_by.kk],
+    [#said.repay_within.ru со дня получения; если получено в день вынесения – до #said.repay_by.ru включительно]))
+} else {
+  (both([Қайтарудың соңғы күні], [Последний день возврата]), pair(said.repay_by))
+})
+#how-to-repay()
 #caption([Себептері], [Причины])
 #quoted(said.reasons)
 #objections()

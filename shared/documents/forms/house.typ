@@ -180,6 +180,12 @@
   }
 }
 
+// Where to return money, if the document claims any.
+#let how-to-repay() = if "how_to_repay" in said {
+  caption([Ақшаны қайда қайтару керек], [Куда вернуть деньги])
+  quoted(pair(said.how_to_repay))
+}
+
 // Answers to typed fields: single answers as a list, and rows as tables. `typed` has the same answers in each language.
 #let typed-answers(typed) = {
   set par(justify: false)
@@ -209,7 +215,7 @@
 // The calculation on which a decision rests, as an annex. Both languages have the same lines.
 #let calculation() = if "calculation" in said {
   let (kk, russian) = (said.calculation.kk, said.calculation.ru)
-  let explained(line) = [#line.title: *#line.value*#if line.working != "" [ \ #line.working] #text(size: 7pt, fill: faint)[· #line.source]]
+  let explained(line) = [#line.title: *#line.value*#if line.working != "" [ \ #line.working]#if line.source != "" { text(size: 7pt, fill: faint)[ · #line.source] }]
   let lines(part) = if kk.at(part).len() > 0 {
     set text(size: 8pt)
     set table.cell(breakable: false)

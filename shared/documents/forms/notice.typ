@@ -24,5 +24,6 @@
   quoted(said.reasons)
 }
 
+#how-to-repay()
 #objections()
 #if "signers" in said { closing() } else { remedies() }

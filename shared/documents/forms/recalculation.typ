@@ -16,6 +16,7 @@
   ..(if "household" in said { ((both([Отбасының басқа мүшелері], [Другие члены семьи]), said.household.join(linebreak())),) }),
   (both([Мөлшері], [Размер]), pair(said.gives.sum)),
   ..(if "owed" in said { ((both([Қайтарылуға тиіс, теңге], [Подлежит возврату, тенге]), said.owed),) }))
+#how-to-repay()
 
 #caption([Себептері], [Причины])
 #quoted(said.reasons)

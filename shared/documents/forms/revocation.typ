@@ -15,6 +15,7 @@
 
 #caption([Себептері], [Причины])
 #quoted(said.reasons)
+#how-to-repay()
 #objections()
 
 #closing()

@@ -88,6 +88,10 @@ rules:
     value: "grant_total + own_total"
     assumed: true
     title: {kk: "Жобаның құны, теңге", ru: "Стоимость проекта, тенге", en: "The project's cost, in tenge"}
+  - code: own_percent
+    value: "own_total * 100 / project_cost"
+    assumed: true
+    title: {kk: "Өз салымының үлесі, сметадан %", ru: "Доля собственного вклада, % сметы", en: "The own contribution, in % of the budget"}
 asks: {amount: "min(ceiling, grant_total)", assumed: true}
 obligations:
   - code: report-on-use
@@ -107,7 +111,7 @@ documents:
   - {code: business-plan, assumed: true, title: {kk: "Бизнес-жоспар", ru: "Бизнес-план", en: "Business plan"}}
 refusal_grounds:
   - code: low-co-financing
-    when: "own_total * 100 < project_cost * least_own_percent"
+    when: "project_cost > 0 and own_percent < least_own_percent"
     assumed: true
     title: {kk: "Өз салымы сметаның талап етілетін үлесінен аз", ru: "Собственный вклад меньше требуемой доли сметы", en: "The own contribution is below the required share of the budget"}
   - {code: unreliable-data, assumed: true, title: {kk: "Берілген мәліметтер шындыққа сәйкес келмейді", ru: "Представленные сведения недостоверны", en: "The information given is untrue"}}

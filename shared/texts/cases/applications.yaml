@@ -3,9 +3,9 @@ commands:
     rare: [representative]
     title: {kk: "Өтінішті қабылдау", ru: "Принять заявление", en: "Register an application"}
     effect:
-      kk: Өтінішке нөмір беріледі, өтініш беруші қолхат алады. Осы сәттен бастап қызмет көрсету мерзімі есептеледі.
-      ru: Заявление получит номер, заявитель – расписку. С этого момента идёт срок оказания услуги.
-      en: The application gets a number and the applicant gets a receipt. The time limit of the service starts now.
+      kk: Өтінішке нөмір беріледі, өтініш беруші қолхат алады.
+      ru: Заявление получит номер, заявитель – расписку.
+      en: The application gets a number and the applicant gets a receipt.
     done: {kk: "Өтініш тіркелді", ru: "Заявление зарегистрировано", en: "The application is registered"}
     fields:
       until:

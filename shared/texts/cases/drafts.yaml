@@ -52,9 +52,9 @@ commands:
   file-application:
     title: {kk: "Қол қойып, тапсыру", ru: "Подписать и подать", en: "Sign and file"}
     effect:
-      kk: Өтініш бірден тіркеліп, нөмір алады. Осы сәттен бастап қызмет көрсету мерзімі есептеледі.
-      ru: Заявление сразу регистрируется и получает номер. С этого момента идёт срок оказания услуги.
-      en: The application is registered at once and gets a number. The time limit of the service starts now.
+      kk: Өтініш бірден тіркеліп, нөмір алады.
+      ru: Заявление сразу регистрируется и получает номер.
+      en: The application is registered at once and gets a number.
     done: {kk: "Өтінішке қол қойылып, тапсырылды", ru: "Заявление подписано и подано", en: "The application is signed and filed"}
     fields:
       consent: {title: {kk: "Дербес деректерімді өңдеуге келісемін", ru: "Согласен(-на) на обработку моих персональных данных", en: "I consent to the processing of my personal data"}}

@@ -11,7 +11,6 @@ total: {kk: Барлығы, ru: Всего, en: Total}
 ground: {kk: "Бас тарту негізі: {title}", ru: "Основание отказа: {title}", en: "Ground of refusal: {title}"}
 applies: {kk: қолданылады, ru: применяется, en: applies}
 does-not-apply: {kk: қолданылмайды, ru: не применяется, en: does not apply}
-assumed: {kk: "актіде айтылмаған, болжам", ru: "в акте не сказано, допущение", en: "assumed; the act does not say"}
 provisional: {kk: "алдын ала: көрсеткіш әлі белгісіз", ru: "предварительно: показатель ещё не известен", en: "provisional: the figure is not known yet"}
 omitted: {kk: Сақталмаған жолдар, ru: Строк не сохранено, en: Lines that were not kept}
 row: {kk: "{numbers}-жол", ru: "строка {numbers}", en: "row {numbers}"}

@@ -1,6 +1,10 @@
 # Whose turn it is in a case. Each of the applicant's actions has a text on how to do it.
 lead: {kk: "Келесі қадам: {title}.", ru: "Следующий шаг: {title}.", en: "Next step: {title}."}
 due: {kk: "Соңғы мерзімі: {day}, {time}.", ru: "Последний срок: {day}, {time}.", en: "The deadline is {day}, {time}."}
+within:
+  kk: "Мерзімі: хатты алған күннен бастап {term}. Ол мына уақыттан ерте бітпейді: {day}, {time}."
+  ru: "Срок: {term} со дня получения письма. Он закончится не раньше {day}, {time}."
+  en: "You have {term} from the day on which you receive this letter. That time does not end before {day}, {time}."
 counted-from-delivery:
   kk: Хабарлама сізге кеш жетсе, мерзім алған күннен есептеледі.
   ru: Если уведомление дошло до вас с опозданием, срок считают со дня получения.
@@ -36,7 +40,7 @@ give-account-how:
   ru: Обратитесь в учреждение, чтобы указать или подтвердить счёт.
   en: Contact the office to give or confirm your account.
 repay: {kk: "Талап етілген соманы қайтарыңыз", ru: "Верните потребованную сумму", en: "Return the demanded sum"}
-repay-how: {kk: "Аудару деректемелерін мекемеден біліңіз.", ru: "Реквизиты для перевода узнайте в учреждении.", en: "Ask the office for the account to pay into."}
+repay-how: {kk: "Ақшаны мекеменің шотына аударыңыз.", ru: "Переведите деньги на счёт учреждения.", en: "Transfer the money to the office's account."}
 report: {kk: "Есеп тапсырыңыз", ru: "Сдайте отчёт", en: "Hand in the report"}
 report-how: *cabinet-or-counter
 decide: {kk: Шешім күтілуде, ru: Ожидается решение, en: A decision is awaited}

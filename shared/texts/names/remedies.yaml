@@ -7,6 +7,14 @@ basis-without-paragraph:
   kk: "Шешім мына акт бойынша қабылданды: {title} ({adopted} № {number})."
   ru: "Решение принято по акту: {title} (от {adopted} № {number})."
   en: "The decision was taken under this act: {title} (no. {number} of {adopted})."
+preliminary-basis:
+  kk: "Құқықтық негізі: {title} ({adopted} № {number}), {paragraph}."
+  ru: "Правовое основание: {title} (от {adopted} № {number}), {paragraph}."
+  en: "Legal basis: {title} (no. {number} of {adopted}), {paragraph}."
+preliminary-basis-without-paragraph:
+  kk: "Құқықтық негізі: {title} ({adopted} № {number})."
+  ru: "Правовое основание: {title} (от {adopted} № {number})."
+  en: "Legal basis: {title} (no. {number} of {adopted})."
 basis-in-general-law:
   kk: "Бұл негіз заңда белгіленген: {source}."
   ru: "Это основание установлено законом: {source}."

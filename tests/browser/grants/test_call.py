@@ -1,5 +1,6 @@
 """A department sets up a call on an empty installation, and takes it to a report and a repayment, using only the pages."""
 
+import re
 from copy import copy
 from dataclasses import dataclass, field
 from io import BytesIO
@@ -14,6 +15,7 @@ from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.grants.department import Department, run_department
 from tests.browser.plain_page import PlainPage, read_text
 from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.paper_faults import Sent, list_faults
 from tests.support.scans import build_pdf
 from tests.support.variations import exhaustive_case
 
@@ -127,6 +129,8 @@ async def examine(department: Department, projects: list[Project]) -> None:
 
 async def hand_over(page: PlainPage) -> None:
     await page.follow("a[href=/hand-overs]")
+    printed = Sent("hand-over", "packet", extract_pdf_text(await page.download("a[href*=/hand-overs/paper]")))
+    assert list_faults([printed], is_filed_on_paper=True, has_total_limit=True) == []
     while ways := page.select("select[name*=way-]"):
         await page.submit({one.get("name"): "in-person" for one in ways})
 
@@ -243,6 +247,24 @@ async def review_reports(department: Department, timely: Project, late: Project)
     await run_command(department, "head", late, "confirm-request")
 
 
+async def read_papers(department: Department, project: Project) -> list[Sent]:
+    page = await department.open("head", f"/cases/{project.id}?part=papers")
+    links = {link.get("href") for link in page.select(f"main a[href*=/cases/{project.id}/papers/]")}
+    files = {link.rpartition("/")[2]: (await page.http.get(link)).raise_for_status().content for link in links}
+    return [Sent("paper", re.sub(r"-[0-9a-f]+$", "", name), extract_pdf_text(pdf)) for name, pdf in files.items()]
+
+
+async def check_papers(department: Department, refused: Project, debtor: Project) -> None:
+    """Both filed on paper. The call closed on 17 April, and 47 working days pass over 1, 7, 11 and 27 May."""
+    papers = [*await read_papers(department, refused), *await read_papers(department, debtor)]
+    assert list_faults(papers, is_filed_on_paper=True, has_total_limit=True) == []
+    text = " ".join(paper.text for paper in papers)
+    assert "29 июня 2026 года, 18:30" in next(paper.text for paper in papers if paper.kind == "receipt")
+    assert "Доля собственного вклада, % сметы 22,22… < Наименьшая доля софинансирования, % сметы 25" in text
+    assert "Срок для возражения: 2 рабочих дня со дня получения" in text
+    assert f"Получатель: {OFFICE}, БИН 100140000003. Счёт (ИИК): KZ86125KZT5004100100." in text
+
+
 @pytest.mark.own_installation
 @pytest.mark.parametrize(("count", "total"), [(2, 2_010_000), exhaustive_case(30, 34_350_000)])
 @pytest.mark.typesets
@@ -264,6 +286,7 @@ async def test_call_runs_from_its_set_up_to_a_repayment(tmp_path: Path, count: i
         await pay(department, winners)
         assert len(department.shown) <= 25, department.shown
         await review_reports(department, *winners[:2])
+        await check_papers(department, ineligible, winners[1])
 
         page = await department.open("head", "/grants")
         rows = read_workbook(await page.download(text="All applications"))

@@ -25,6 +25,7 @@ from shared.procedure.editions import to_published_edition
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.archives import TOBYL_ACT_DIR, copy_act, zip_act
 from tests.journeys.available_commands import CommandCheckingDriver
+from tests.journeys.correspondence import Correspondence
 from tests.journeys.example_cases import (
     ALL_EXAMPLE_CASES,
     BUNDLED_CASES,
@@ -33,6 +34,7 @@ from tests.journeys.example_cases import (
     play_and_compare,
 )
 from tests.journeys.installation import Installation
+from tests.journeys.paper_faults import list_faults
 from tests.journeys.paper_sittings import hold_sittings_on_paper
 from tests.support.variations import exhaustive_case, variations
 
@@ -48,6 +50,7 @@ PAPERS_SAMPLE = [
 ENDINGS_SAMPLE = [
     ("example-2026/competition", "granted"),
     ("example-2026/hardship", "complaint"),
+    ("example-grants-2026/innovation", "ineligible-winner"),
     ("example-grants-2026/innovation", "misused"),
     ("shymkent-2019/innovation-projects", "granted"),
     ("social-code-2026/targeted-assistance", "granted"),
@@ -94,6 +97,20 @@ RESULT_DOCUMENTS = {
 REPORT_DOCUMENTS_BY_ACT = {"report": "report", "compute-income": "income"}
 
 TABLE_DOCUMENTS = {"pay-list"}
+
+MAX_EMAILS_TO_A_WINNER = 10
+EMAILS_UNTIL_A_REPAID_DEMAND = [
+    "registered",
+    "approve-protocol-granted",
+    "contract-drawn",
+    "grant-paid",
+    "report-entered",
+    "demand-intended",
+    "objection-received",
+    "repayment-demanded",
+    "money-returned",
+]
+"""A timer may add the request for the report."""
 
 
 def list_runs() -> Iterator[Any]:
@@ -146,6 +163,16 @@ async def check_documents(installation: Installation, driver: ExampleCaseDriver,
     }
 
 
+def check_correspondence(correspondence: Correspondence, case: tuple[str, str]) -> None:
+    driver, sent = correspondence.driver, correspondence.sent.values()
+    is_filed_on_paper = driver.example_case.channel == "paper"
+    assert list_faults(sent, is_filed_on_paper=is_filed_on_paper, has_total_limit=bool(driver.procedure.total)) == []
+    if case == ("example-grants-2026/innovation", "misused"):
+        emails = [one.kind for one in sent if one.way == "email"]
+        assert len(emails) <= MAX_EMAILS_TO_A_WINNER
+        assert [kind for kind in emails if kind != "report-asked"] == EMAILS_UNTIL_A_REPAID_DEMAND
+
+
 @pytest.mark.parametrize(("mode", "code", "name"), list(list_runs()), indirect=["mode"])
 @pytest.mark.typesets
 async def test_case_matches_its_example_case(
@@ -166,9 +193,11 @@ async def test_case_matches_its_example_case(
         driver = ExampleCaseDriver(stage, example_case)
     if not exhaustive and (code, name) in CASES_WITH_PAPER_SITTINGS:
         hold_sittings_on_paper(driver)
+    correspondence = Correspondence(installation, driver, monkeypatch)
 
     await play_and_compare(published, example_case, driver)
 
+    check_correspondence(correspondence, (code, name))
     assert not problems, "\n".join(dict.fromkeys(problem[:200] for problem in problems))
     policies = await installation.operator.get("/api/intake/v1/policies")
     assert not [policy["name"] for policy in policies if policy["provider"] == stage.provider_code and policy["on"]]

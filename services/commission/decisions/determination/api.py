@@ -27,7 +27,7 @@ from shared.case.people.read_access import (
 from shared.case.people.representation import can_act_for_applicant
 from shared.case.takeover import has_taken_over_grant
 from shared.contracts.commission import ApplicationDetermined
-from shared.documents.calculations import add_calculation
+from shared.documents.calculations import add_calculation, add_calculation_to_refusal
 from shared.documents.decisions import build_grant_decision_document, build_refusal_document
 from shared.documents.issuing import build_document_location
 from shared.documents.rendering import PdfDocument
@@ -126,8 +126,8 @@ async def build_printable_decision(work: UnitOfWork, case: Case, specimen: bool)
     if latest.ground is None:
         goods = latest.in_kind.text if latest.in_kind else None
         document = build_grant_decision_document(case, reasons, latest.gives, goods, official, at, specimen)
-    else:
-        document = build_refusal_document(
-            case, handlers.OFFICIAL_DECISION_STEP_KIND, latest.ground, reasons, official, at, specimen
-        )
-    return add_calculation(document, case.procedure, latest.calculation, latest.departure)
+        return add_calculation(document, case.procedure, latest.calculation, latest.departure)
+    document = build_refusal_document(
+        case, handlers.OFFICIAL_DECISION_STEP_KIND, latest.ground, reasons, official, at, specimen
+    )
+    return add_calculation_to_refusal(document, case.procedure, latest.ground, latest.calculation, latest.departure)

@@ -72,7 +72,7 @@ from shared.case.takeover import was_step_passed_before_takeover
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import ApplicationDecided, Giving, Proposed
 from shared.contracts.personal import Personal
-from shared.documents.calculations import add_calculation
+from shared.documents.calculations import add_calculation, add_calculation_to_refusal
 from shared.documents.decisions import build_grant_decision_document, build_refusal_document
 from shared.documents.hearing import add_objection_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, build_document_location
@@ -171,7 +171,7 @@ async def refuse_application(
         case, OFFICIAL_DECISION_STEP_KIND, command.ground, command.reasons, official, at, issuer.specimens
     )
     document = add_objection_answers_to_refusal(document, case, answers)
-    document = add_calculation(document, case.procedure, calculation, departure)
+    document = add_calculation_to_refusal(document, case.procedure, command.ground, calculation, departure)
     common_fields = await _store_signed_decision_document(work, case, command, document, issuer)
     work.save_aggregate(
         OfficialDecision(

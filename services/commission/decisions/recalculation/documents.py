@@ -18,6 +18,7 @@ from shared.documents.decisions import build_decision_template_values
 from shared.documents.hearing import add_objection_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
+from shared.documents.repayment import add_how_to_repay
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 from shared.texts.amounts import format_money
@@ -45,6 +46,8 @@ async def sign_recalculation(
 ) -> BenefitRecalculated:
     """Sign and store the decision, and return the event with the document's verification code."""
     document = _build_document(case, change, await load_official_name(work, work.actor.account), issuer.specimens)
+    if "owed" in document.values:
+        document = await add_how_to_repay(work, case, document)
     location = build_recalculation_location(case, len(list_signed_recalculations(case)) + 1)
     stored = await issuer.store_and_sign_document(work, case, document, location, signature)
     return change.model_copy(update={"codes": {RECALCULATION_DOCUMENT_KIND: stored.code}})

@@ -27,7 +27,7 @@ from shared.case.disputes.remedies import describe_remedies_against_refusal, fin
 from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part, require_read_access
 from shared.case.people.representation import can_act_for_applicant
 from shared.contracts.intake import ApplicationRefused, ApplicationRegistered
-from shared.documents.calculations import add_calculation
+from shared.documents.calculations import add_calculation_to_refusal
 from shared.documents.decisions import build_refusal_document
 from shared.documents.issuing import build_document_location
 from shared.documents.rendering import PdfDocument
@@ -196,7 +196,7 @@ async def _load_refusal_document(work: UnitOfWork, case: Case, specimen: bool) -
     official = await accounts.find_account_holder_name(work, author)
     reasons = refused.reasons.text
     document = build_refusal_document(case, "check", refused.ground, reasons, official, refused.happened_at, specimen)
-    document = add_calculation(document, case.procedure, refused.calculation)
+    document = add_calculation_to_refusal(document, case.procedure, refused.ground, refused.calculation)
     if refused.step:
         return document
     # A refusal for an unpaid fee has no signer. Its PDF is rendered each time, so an older refusal must keep its old text.

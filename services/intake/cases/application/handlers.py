@@ -56,7 +56,7 @@ from shared.case.refusals import (
 from shared.case.withdrawal import answer_withdrawal_requests, list_unanswered_withdrawal_requests
 from shared.contracts.answers import pack_answers
 from shared.contracts.intake import ExecutorAssigned
-from shared.documents.calculations import add_calculation
+from shared.documents.calculations import add_calculation_to_refusal
 from shared.documents.decisions import build_refusal_document
 from shared.documents.hearing import add_objection_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, build_document_location
@@ -114,7 +114,8 @@ async def refuse_application(
     calculation = await calculate_for_refusal(work, case, at, typed)
     official = await find_account_holder_name(work, acting.account)
     document = build_refusal_document(case, "check", command.ground, command.reasons, official, at, press.specimens)
-    document = add_calculation(add_objection_answers_to_refusal(document, case, answers), case.procedure, calculation)
+    document = add_objection_answers_to_refusal(document, case, answers)
+    document = add_calculation_to_refusal(document, case.procedure, command.ground, calculation)
     stored_document = await press.store_and_sign_document(
         work, case, document, build_document_location("refusal", case.application), command.signature
     )

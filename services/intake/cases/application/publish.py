@@ -150,7 +150,7 @@ def build_representative_named_event(event: Application.ApplicantRepresentativeS
 
 def build_application_registered_event(registration: StoredApplicationRegistration, case: Case) -> AnyRegistered:
     """Build the registration's integration event, with the completed step and the deadline of the whole service."""
-    total = calculate_overall_case_deadline(case, registration.moments["receipt"])
+    total = calculate_overall_case_deadline(case, registration.moments)
     step = case.get_current_step("register")
     taken_by = (registration.received_by or PROVIDER_OFFICE_CODE).partition("/")[0]
     completed_step = case.build_step_completion_data(

@@ -6,13 +6,16 @@ from services.intake.disputes.revocation.demand_terms import describe_demand
 from shared.case.case import Case
 from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.money.demands import DEMAND_DOCUMENT_KIND, Demand, list_demands
+from shared.case.obligations.periods import get_time_to_repay
 from shared.case.people.officials import load_official_name
 from shared.contracts.demands import DemandIntended, RepaymentDemanded
 from shared.documents.hearing import add_objection_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
-from shared.documents.values import format_date_in_case_time_zone
+from shared.documents.repayment import add_how_to_repay
+from shared.documents.values import format_date_in_case_time_zone, to_bilingual_text
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.display_names import format_time_limit
 from shared.web.documents import is_demo_installation
 from shared.web.documents_by_code import load_case_and_log_anonymous_access
 
@@ -22,6 +25,7 @@ async def issue_demand(
 ) -> None:
     """Sign and store the decision, and record the demand with the document's verification code."""
     document = _build_document(case, decision, await load_official_name(work, work.actor.account), issuer.specimens)
+    document = await add_how_to_repay(work, case, document)
     location = build_demand_location(case, len(list_demands(case)) + 1)
     stored = await issuer.store_and_sign_document(work, case, document, location, signature)
     codes = {DEMAND_DOCUMENT_KIND: stored.code}
@@ -52,5 +56,8 @@ def _build_document(case: Case, decision: RepaymentDemanded, head: str | None, s
         "repay_by": format_date_in_case_time_zone(case, decision.repay_by),
         "remedies": describe_how_to_complain_in_document(case, at, at),
     }
+    if case.registered.channel != "portal":
+        term = get_time_to_repay(case.procedure, intent.obligation)
+        values["repay_within"] = to_bilingual_text(format_time_limit(term))
     document = PdfDocument(DEMAND_DOCUMENT_KIND, case.edition, case.calendar.to_local_date(at), values, specimen)
     return add_objection_answers_to_refusal(document, case, decision.answers)

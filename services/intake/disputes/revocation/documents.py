@@ -1,16 +1,19 @@
 """The signed decision that revokes a grant. It is stored as a PDF when the head makes it."""
 
+from decimal import Decimal
+
 from fastapi import Request
 
 from shared.case.case import Case
 from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.disputes.revocation import REVOCATION_DOCUMENT_KIND, list_revocations
 from shared.case.people.officials import load_official_name
-from shared.contracts.revocations import GrantRevoked
+from shared.contracts.revocations import GrantRevoked, RevocationIntended
 from shared.documents.decisions import build_signed_decision_values
 from shared.documents.hearing import add_objection_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
+from shared.documents.repayment import add_how_to_repay
 from shared.documents.values import format_date_in_case_time_zone, to_bilingual_text
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -27,6 +30,9 @@ async def issue_revocation(
 ) -> None:
     """Sign and store the decision, and record the revocation with the document's verification code."""
     document = _build_document(case, revoked, await load_official_name(work, work.actor.account), issuer.specimens)
+    intent = case.events[revoked.announcement].body
+    if isinstance(intent, RevocationIntended) and Decimal(intent.debt or 0):
+        document = await add_how_to_repay(work, case, document)
     location = build_revocation_location(case, len(list_revocations(case)) + 1)
     stored = await issuer.store_and_sign_document(work, case, document, location, signature)
     codes = {REVOCATION_DOCUMENT_KIND: stored.code}
