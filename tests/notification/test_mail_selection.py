@@ -27,7 +27,8 @@ async def test_invitation_to_sign_follows_the_decision_once_for_all_drafts(harne
     await harness.advance_to_approval(story)
     await story.draw_contract()
     await story.draw_contract()
-    assert await list_new_subjects() == ["Заявление зарегистрировано"]
+    prescribed = "Заявление допущено к рассмотрению"  # by paragraph 7.2 of the act
+    assert sorted(await list_new_subjects()) == [prescribed, "Заявление зарегистрировано"]
     async with connect(main.create_notification_app, harness, uuid4(), Role.CHANCELLERY) as clerk:
         notices = f"/api/notification/v1/applications/{story.subject}/notices"
         (await clerk.post(notices, json={"channel": "paper"})).raise_for_status()

@@ -6,6 +6,7 @@ from uuid import UUID
 from shared.case.case import Case
 from shared.case.delivery.record import iter_emails_about_earlier_drafts
 from shared.contracts.commission import ContractDrawn
+from shared.contracts.notification import ApplicantNotified
 
 PROGRESS_TEMPLATES = frozenset(
     {
@@ -35,9 +36,14 @@ PROGRESS_TEMPLATES = frozenset(
 
 
 def is_emailed(case: Case, message: dict[str, Any]) -> bool:
-    """A message about progress is e-mailed only if the act gives it a text. Of a contract's drafts, only one is."""
+    """A message about progress is e-mailed only if the act words or prescribes it. Of a contract's drafts, only one is."""
     if message["event"] == ContractDrawn.name():
         draft = case.events[UUID(message["id"])]
         is_latest = draft.body is case.get_latest_event(ContractDrawn)
         return is_latest and not any(iter_emails_about_earlier_drafts(case, draft.id))
-    return message["template"] not in PROGRESS_TEMPLATES or "says" in message
+    return message["template"] not in PROGRESS_TEMPLATES or "says" in message or _is_prescribed(case, message)
+
+
+def _is_prescribed(case: Case, message: dict[str, Any]) -> bool:
+    notice = case.events[UUID(message["id"])] if message["event"] == ApplicantNotified.name() else None
+    return bool(notice and notice.step and case.procedure.steps[notice.step.step][1].paragraph)
