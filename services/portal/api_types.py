@@ -2342,6 +2342,7 @@ class AccountNoticeListItem(TypedDict):
 class AccountSecurityResponse(TypedDict):
     limited_to: list[str] | None
     by_certificate: bool
+    by_password: bool
     notices: list[AccountNoticeListItem]
 
 
@@ -2810,12 +2811,25 @@ class CaseNotesResponse(TypedDict):
 
 
 @final
+class ReturnToClose(TypedDict):
+    sum: str
+    how: str
+
+
+@final
+class PromisedNumber(TypedDict):
+    value: str
+    is_missed: bool
+
+
+@final
 class ObligationEntryResponse(TypedDict):
     kind: Literal["reported", "entered", "extended"] | Literal["accepted", "returned", "breached", "excused", "reopened"]
     title: str
     at: str
     text: str | None
     answers: LaidOutAnswers | None
+    promised: dict[str, PromisedNumber]
     scans: list[str]
 
 
@@ -2833,6 +2847,8 @@ class ObligationReviewResponse(TypedDict):
     is_overdue: bool
     due: str | None
     repay: str | None
+    shows_breach: bool
+    return_to_close: ReturnToClose | None
     entries: list[ObligationEntryResponse]
 
 
@@ -2921,6 +2937,7 @@ class ApplicationReceiptResponse(TypedDict):
     code_for: str | None
     code_unconfirmed: bool
     warning: str | None
+    grounds: dict[str, str]
 
 
 @final
@@ -3013,6 +3030,7 @@ class DraftApplicationResponse(TypedDict):
     parts: list[DraftSectionResponse]
     documents: list[DraftDocumentResponse]
     complete: bool
+    grounds: dict[str, str]
     opens: str | None
     closes: str | None
     outside_call: bool

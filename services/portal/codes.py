@@ -46,9 +46,10 @@ async def is_new_installation(visit: PortalRequestContext) -> bool:
 async def _handle_one_time_code_form(
     visit: PortalRequestContext, path: str, title: str, fields: Mapping[str, str]
 ) -> Response:
-    """Show or submit a form with `fields` and a new password. On success, log the user in."""
+    """Show or submit a form with `fields` and a new password. On success, log the user in and go on to `to`."""
     if visit.request.method != "POST":
-        return visit.render_page("with_code.html", title=title, lines=fields, given={})
+        onward = {"to": visit.request.query_params.get("to", "/")}
+        return visit.render_page("with_code.html", title=title, lines=fields, given=onward)
     values = await _read_one_time_code_form(visit)
     body = {name: values.get(name, "") for name in (*fields, "password")}
     try:

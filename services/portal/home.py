@@ -2,13 +2,13 @@
 
 import asyncio
 from collections.abc import Iterable, Mapping
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Literal
 
 from starlette.responses import Response
 
 from services.portal.api_client import none_if_forbidden_or_not_found
-from services.portal.api_types import AccountNoticeListItem, PageMyApplicationListItem, WorkQueueTaskResponse
+from services.portal.api_types import PageMyApplicationListItem, WorkQueueTaskResponse
 from services.portal.cases.delivery.pages import count_notices_to_hand_over
 from services.portal.codes import is_new_installation
 from services.portal.demonstration.stories import demonstration_page
@@ -16,6 +16,7 @@ from services.portal.disputes.hearing_deadlines import SittingTask, add_hearing_
 from services.portal.evaluation.board import board_page
 from services.portal.formatting import PageFormatter
 from services.portal.identity.account import fetch_login_limits_and_account_notices
+from services.portal.identity.warnings import select_account_warnings
 from services.portal.offices.imports.waiting import fetch_waiting_imports
 from services.portal.offices.operator.audit import audit_page
 from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
@@ -35,8 +36,6 @@ from services.portal.role_reads import (
 from services.portal.visit import PortalRequestContext
 
 ROWS_PER_PAGE = 30
-MAX_ACCOUNT_WARNING_AGE = timedelta(days=14)
-MAX_ACCOUNT_WARNINGS = 3
 NO_DEADLINE_SORT_KEY = "9999-01-01T00:00:00Z"
 TASK_URGENCY_BY_QUEUE_TAB = {"all": "", "overdue": "late", "today": "soon", "colleagues": None}
 """The tabs of the work queue, each with the urgency of the tasks that it shows."""
@@ -85,7 +84,7 @@ async def home_page(visit: PortalRequestContext) -> Response:
         rows=applications["items"],
         next=applications["next"],
         limited_to=security["limited_to"],
-        warnings=_select_account_warnings(visit, security["notices"]),
+        warnings=select_account_warnings(security, visit.api.now),
     )
 
 
@@ -94,19 +93,6 @@ async def work_queue_page(visit: PortalRequestContext) -> Response:
     if not visit.roles:
         return visit.redirect("/login", to=visit.request.url.path)
     return await _render_work_queue(visit) if visit.has_work_queue else visit.redirect("/")
-
-
-def _select_account_warnings(
-    visit: PortalRequestContext, notices: list[AccountNoticeListItem]
-) -> list[AccountNoticeListItem]:
-    """Return the recent account notices to warn the user about: changes made by an official, and a voided password."""
-    since = datetime.fromisoformat(visit.api.now) - MAX_ACCOUNT_WARNING_AGE if visit.api.now else None
-    return [
-        notice
-        for notice in notices
-        if (notice["official"] or notice["change"] == "password-voided")
-        and (since is None or datetime.fromisoformat(notice["at"]) > since)
-    ][:MAX_ACCOUNT_WARNINGS]
 
 
 async def _render_work_queue(visit: PortalRequestContext) -> Response:

@@ -40,7 +40,7 @@ class ObligationReviewed(ObligationEvent):
     """An executor accepted or returned the report or found a breach, or the head excused or reopened the review.
 
     `repay` is the total that the act's formula asks back. An accepted report has it if that much had been returned.
-    `due` is the deadline for a returned report.
+    A breach that goes beyond the formula has none. `due` is the deadline for a returned report.
     """
 
     outcome: ReviewOutcome

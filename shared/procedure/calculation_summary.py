@@ -5,6 +5,8 @@ from typing import Literal
 from pydantic import BaseModel, Field
 
 from shared.contracts.calculation import CalculatedPayment, Calculation
+from shared.procedure.calculation import check_grounds
+from shared.procedure.calculator import Calculator
 from shared.procedure.explanation import describe_answer_path, render_explanation
 from shared.procedure.format import Procedure
 from shared.texts.languages import Language
@@ -58,6 +60,12 @@ def describe_ground(procedure: Procedure, code: str, language: Language) -> str:
     ground = next(ground for ground in procedure.refusal_grounds if ground.code == code)
     title: str = getattr(ground.title, language)
     return f"{title} ({format_paragraph_reference(ground.paragraph, language)})" if ground.paragraph else title
+
+
+def describe_holding_grounds(calculator: Calculator, language: Language) -> dict[str, str]:
+    """Return the titles of the grounds of refusal that the answers make true, by code."""
+    results = check_grounds(calculator)
+    return {code: describe_ground(calculator.procedure, code, language) for code, holds in results.items() if holds}
 
 
 def _select_headline(calculation: Calculation, *, is_ceiling: bool) -> str:

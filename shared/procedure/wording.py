@@ -48,6 +48,8 @@ class DisplayNamesFile(RegulationModel):
     - `totals`: the period over which a number is added up, by the code of a typed field. Its hint names the months.
     - `compared_with_iin`: what a date in the household's rows is, by the column's code. Officials get a hint if the
       person's IIN begins with another date.
+    - `promised`: the least that the recipient has promised, by the code of a number in a report. It names a number
+      of the application, a rule or `granted`, whose value is shown beside the reported one.
     """
 
     procedures: dict[Code, TrilingualName] = Field(default_factory=dict)
@@ -62,6 +64,7 @@ class DisplayNamesFile(RegulationModel):
     members: dict[Code, DisplayNameWithHint] = Field(default_factory=dict)
     totals: dict[str, Literal["previous-quarter"]] = Field(default_factory=dict)
     compared_with_iin: dict[str, Literal["date-of-birth"]] = Field(default_factory=dict)
+    promised: dict[str, str] = Field(default_factory=dict)
 
 
 def select_used_display_names(wording: DisplayNamesFile, *procedures: Procedure) -> DisplayNamesFile:
@@ -85,7 +88,7 @@ def check_display_name_codes(wording: DisplayNamesFile, procedures: Sequence[Pro
     """
     for part, codes in _get_valid_codes_by_section(procedures).items():
         for code in getattr(wording, part):
-            if code not in codes and part not in ("totals", "compared_with_iin"):
+            if code not in codes and part not in ("totals", "compared_with_iin", "promised"):
                 message = "the act has no {code} here; available: {known}"
                 yield RegulationFault((part, code), translate_message(message, code=code, known=sorted(codes)))
 
@@ -106,4 +109,5 @@ def _get_valid_codes_by_section(procedures: Sequence[Procedure]) -> dict[str, Co
         "members": {code for p in procedures for code, (_, step) in p.steps.items() if step.kind == "report"},
         "totals": {t.field.code for t in typed if t.field.type in NUMBER_TYPES},
         "compared_with_iin": {t.field.code for t in typed if t.rows == HOUSEHOLD_ROWS_CODE and t.field.type == "date"},
+        "promised": {t.field.code for t in typed if t.field.entered_in and t.field.type in NUMBER_TYPES},
     }

@@ -77,6 +77,8 @@ class DemandStory:
             if self.random.random() < 0.3:
                 yield Move("return-report", at=intake)
                 yield Move("enter-report", at=intake, enter=self.random.choice(REPORTS))
+            if self.random.random() < 0.25:
+                yield Move("record-breach", at=intake, enter={"beyond_calculation": True})
             yield Move("accept-report", at=intake)
             yield Move("record-breach", at=intake)
         stop = {"stop_since": "day+0"} if self.random.random() < 0.3 else {}

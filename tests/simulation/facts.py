@@ -44,6 +44,7 @@ FACT_BY_COMMAND = {
     "undo-reduction": "undo_reduction",
     "undo-write-off": "undo_write_off",
     **dict.fromkeys(("hand-in-report", "enter-report"), "hand_in_report"),
+    "record-breach": "record_breach",
     **dict.fromkeys(("intend-demand", "intend-demand-for-breach"), "announce_demand"),
     **dict.fromkeys(("record-voluntary-return", "record-voluntary-contract-return"), "return_voluntarily"),
     "reverse-contract-entry": "reverse_contract_entry",
@@ -268,8 +269,8 @@ class Reporter:
 
     async def _report_demand_event(self, case: KnownCase, row: EventRow) -> None:
         match (await self.world.load(case, row.source_service)).events[row.id].body:
-            case ObligationReviewed(outcome="accepted" | "breached", review=review, repay=repay) if self._was_settled:
-                shown = {"review": review, "repay": Decimal(repay or 0)}
+            case ObligationReviewed(outcome="accepted" | "breached") as reviewed if self._was_settled:
+                shown = {"review": reviewed.review, "outcome": reviewed.outcome, "repay": Decimal(reviewed.repay or 0)}
                 self.oracle.compare(Fact("review", self.world.today, case.name, shown))
             case RepaymentDemanded():
                 self.tell("demand", case.name, id=str(row.id), sum=self._demanded_sums.pop(0))

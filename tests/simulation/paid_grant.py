@@ -73,6 +73,18 @@ class Grant:
         reviews = (await self.read(f"{INTAKE}/applications/{{}}/obligations", case))["reviews"]
         return [(review["state"], review["due"][:10]) for review in reviews]
 
+    async def read_review(self) -> Json:
+        return (await self.read(f"{INTAKE}/applications/{{}}/obligations"))["reviews"][-1]
+
+    async def send_plain_breach(self) -> str:
+        """Record a breach without `beyond_calculation`, whatever the form offers. Return the refusal's code."""
+        world = self.player.world
+        path = f"{INTAKE}/applications/{world.cases['A'].id}/obligations/1-1/breach"
+        response = await world.office.send(
+            world.get_token("official", "intake A"), "POST", path, json={"reason": "Text"}
+        )
+        return response.json()["code"]
+
     async def read_next_step(self) -> str:
         return (await self.read("/api/notification/v1/applications/{}"))["next_step"]["action"]
 

@@ -66,7 +66,6 @@ async def test_accepted_reports_end_the_obligation(office: Office) -> None:
     assert await grant.read_next_step() == "report"
     await grant.report("0")
     assert await grant.read_tasks() == ["review_obligation"]
-    assert not await grant.attempt("record-breach")
     await grant.do("accept-report")
     assert not await grant.attempt("hand-in-report", by="applicant")  # The next period has not begun.
     assert not await grant.attempt("extend-obligation", until="2026-12-30")
@@ -87,6 +86,7 @@ async def test_breach_stops_a_benefit_until_the_demand_is_withdrawn(office: Offi
     await grant.wait(29)
     await grant.report("5000")
     assert not await grant.attempt("accept-report")
+    assert (await grant.read_review())["return_to_close"] is None
     await grant.do("record-breach")
     assert await grant.read_tasks() == ["decide_breach"]
     assert not await grant.attempt("intend-demand-for-breach", sum="5000.01")
@@ -182,13 +182,39 @@ async def test_report_is_accepted_while_the_unspent_rest_is_back(office: Office)
     await grant.do("record-contract-repayment", "commission A", sum="100000")
     await grant.report_spending("450000")
     assert not await grant.attempt("accept-report")
+    review = await grant.read_review()
+    assert (review["shows_breach"], review["return_to_close"]["sum"]) == (True, "50000.00")
     await grant.do("record-voluntary-contract-return", "commission A", sum="50000")
-    assert not await grant.attempt("record-breach")
+    review = await grant.read_review()
+    assert (review["shows_breach"], review["return_to_close"]) == (False, None)
+    assert await grant.send_plain_breach() == "nothing-left-to-return"
     await grant.do("accept-report")
     assert await grant.read_next_step() == "closed"
 
     await grant.do("withdraw-demand")
     assert "review_obligation" in await grant.read_tasks()
+
+
+async def test_breach_that_no_formula_finds_leads_to_a_hearing(office: Office) -> None:
+    grant = await Grant.start(office, PAID_INNOVATION)
+    await grant.report_spending("600000")
+    assert await grant.send_plain_breach() == "report-shows-no-breach"
+    await grant.do("record-breach")
+    assert await grant.read_tasks() == ["decide_breach"]
+    assert not await grant.attempt("intend-demand-for-breach", sum="600000.01")
+    await grant.do("intend-demand-for-breach", sum="250000")
+    await grant.hear_and_decide()
+    assert await grant.audit_debt() == 250_000
+
+
+async def test_returned_saving_does_not_settle_a_breach_beyond_it(office: Office) -> None:
+    grant = await Grant.start(office, PAID_INNOVATION)
+    await grant.report_spending("599000")
+    await grant.do("record-breach", beyond_calculation=True)
+    await grant.do("record-voluntary-contract-return", "commission A", sum="1000")
+    review = await grant.read_review()
+    assert (review["state"], review["return_to_close"]) == ("breached", None)
+    await grant.do("intend-demand-for-breach", sum="599000")
 
 
 async def test_erasure_blanks_what_a_successor_inherited(office: Office) -> None:

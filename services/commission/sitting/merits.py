@@ -21,8 +21,7 @@ from shared.case.money.figures import load_entered_reference_amounts
 from shared.contracts.expertise import ExpertiseCorrected
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answers import drop_unasked_answers
-from shared.procedure.calculation import check_grounds
-from shared.procedure.calculation_summary import describe_ground
+from shared.procedure.calculation_summary import describe_holding_grounds
 from shared.procedure.calculator import Calculator
 from shared.texts.languages import Language
 
@@ -92,8 +91,7 @@ async def calculate_merits(
         create_calculator = partial(Calculator, edition, received=facts.received, entered=figures[edition.act.code])
         answers = drop_unasked_answers(facts.answers, create_calculator)
         day = facts.decided or edition.act.get_local_date(work.now)
-        results = check_grounds(create_calculator(answers, decided=day))
-        return {code: describe_ground(edition.procedure, code, language) for code, holds in results.items() if holds}
+        return describe_holding_grounds(create_calculator(answers, decided=day), language)
 
     return {
         facts.application: MeritsResponse(

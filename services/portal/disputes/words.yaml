@@ -94,6 +94,27 @@ demand-to-lift:
   en: "The demand is cancelled, but the office has yet to take it out of the balance. Its debt is not collected."
 obligation-number: {kk: "{0} / {1}", ru: "{0} из {1}", en: "{0} of {1}"}
 obligation-due: {kk: "Соңғы мерзімі:", ru: "Последний срок:", en: "Deadline:"}
+report-figure: {kk: "Көрсеткіш", ru: "Показатель", en: "Figure"}
+report-promised: {kk: "Уәде етілгені", ru: "Обещано", en: "Promised"}
+report-reported: {kk: "Есеп бойынша", ru: "По отчёту", en: "Reported"}
+report-below-promise: {kk: "уәдеден аз", ru: "меньше обещанного", en: "less than promised"}
+report-without-files: {kk: "Есепке файл тіркелмеген.", ru: "Файлы к отчёту не приложены.", en: "The report has no files."}
+report-shows-breach:
+  kk: "Есепті қабылдау мүмкін емес: оның жауаптары бойынша міндеттеме бұзылған."
+  ru: "Принять отчёт нельзя: по его ответам обязательство нарушено."
+  en: "The report cannot be accepted, because its answers show a breach."
+report-awaits-return:
+  kk: "Алушы {0} қайтарып, бұл жазылған соң есепті қабылдауға болады. Бұл үнем болса, бұзушылықты тіркеудің қажеті жоқ."
+  ru: "Отчёт можно будет принять, когда получатель вернёт {0} и возврат будет записан. Если это экономия, фиксировать нарушение не нужно."
+  en: "The report can be accepted once the recipient has returned {0} and that is recorded. If it is a saving, no breach need be recorded."
+return-to-close-handed-in:
+  kk: "Есебіңіз бойынша {0} қайтарылуға тиіс. Осы сома түскен соң есеп қабылдана алады."
+  ru: "По вашему отчёту нужно вернуть {0}. Когда деньги поступят, отчёт смогут принять."
+  en: "By your report, {0} is to be returned. Once the money has arrived, the report can be accepted."
+return-to-close-breached:
+  kk: "{0} өзіңіз қайтарсаңыз, тексеру талапсыз аяқталады."
+  ru: "Если вы сами вернёте {0}, проверка завершится без требования."
+  en: "If you return {0} yourself, the review ends without a demand."
 obligation-repay: {kk: "Есеп бойынша қайтарылатын сома:", ru: "К возврату по расчёту:", en: "To return by the calculation:"}
 revocation-quashed: {kk: "Шағым қанағаттандырылып, күшін жою туралы шешім алынып тасталды.", ru: "Жалоба удовлетворена, решение об отмене снято.", en: "A satisfied complaint has undone the cancellation."}
 hearing-announced: {kk: "Алдын ала шешім", ru: "Предварительное решение", en: "Announced"}

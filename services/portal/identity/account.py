@@ -90,7 +90,7 @@ def _find_changed_contacts(visit: PortalRequestContext, present: AccountForm, fo
 async def fetch_login_limits_and_account_notices(visit: PortalRequestContext) -> AccountSecurityResponse:
     """Fetch what the user's current login is restricted to, and the notices about changes to the user's account."""
     security = await none_if_forbidden_or_not_found(visit.api.read("/api/intake/v1/accounts/me/security"))
-    return security or {"limited_to": None, "by_certificate": False, "notices": []}
+    return security or {"limited_to": None, "by_certificate": False, "by_password": False, "notices": []}
 
 
 async def _change_contact_details(visit: PortalRequestContext, form: AccountForm) -> None:

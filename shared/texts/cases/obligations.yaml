@@ -44,6 +44,12 @@ commands:
     fields:
       reason:
         title: {kk: "Бұзушылықтың мәні (алушы оқиды)", ru: "В чём нарушение (это прочтёт получатель)", en: "What the breach is (the recipient reads this)"}
+      beyond_calculation:
+        title: {kk: "Бұзушылық бұл сомамен шектелмейді", ru: "Нарушение не сводится к этой сумме", en: "The breach goes beyond this sum"}
+        hint:
+          kk: "Мысалы, уәде етілген жұмыс орындары ашылмаған. Онда соманы басшы белгілейді, ал есептелген соманы қайтару тексеруді жаппайды."
+          ru: "Например, не созданы обещанные рабочие места. Тогда сумму определит руководитель, а возврат рассчитанной суммы не закроет проверку."
+          en: "For example, the promised jobs are missing. The head then states the sum, and a return of the calculated one does not close the review."
       to_repay:
         title: {kk: "Есеп бойынша қайтарылатын барлық сома, теңге", ru: "Всего к возврату по расчёту, тенге", en: "Total to return by the calculation, tenge"}
         format: money
@@ -124,9 +130,9 @@ problems:
   report-shows-no-breach:
     title: {kk: "Есептегі жауаптар бойынша бұзушылық жоқ", ru: "По ответам в отчёте нарушения нет", en: "The answers in the report show no breach"}
     fix:
-      kk: "Жауаптар дұрыс болмаса, алдымен өзіңіз анықтағанды енгізіңіз."
-      ru: "Если ответы неверны, сначала внесите то, что установили сами."
-      en: "If they are wrong, first enter what you have found."
+      kk: "Бұзушылықты өзіңіз анықтасаңыз, оны есептеуден тыс бұзушылық ретінде тіркеңіз."
+      ru: "Если вы установили нарушение сами, зафиксируйте его как не учтённое расчётом."
+      en: "If you have found a breach yourself, record it as one beyond the calculation."
   nothing-left-to-return:
     title: {kk: "Бұл есеп бойынша талап ететін сома қалмады", ru: "По этому отчёту требовать больше нечего", en: "This report leaves nothing more to demand"}
     fix: {kk: "Есепті қабылдаңыз немесе қайтарыңыз.", ru: "Примите отчёт или верните его.", en: "Accept the report, or return it."}

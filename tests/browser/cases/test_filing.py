@@ -141,8 +141,12 @@ async def test_applicant_with_a_counter_code_can_file_without_javascript(
     await clerk.follow("[data-command=give-first-code]")
     await clerk.submit(FormFiller({"numeric": number}).choose_answers(clerk.find("main form")))
 
-    page = await visitors.open_plain("", "/password", "kk")
+    page = await visitors.open_plain("", f"/login?to=/services/{PROCEDURE}", "kk")
+    await page.follow("a[href*=/password]")
     await page.submit({"number": number, "code": clerk.read("[data-code]"), "password": "үйден беремін"})
+    assert page.response.url.path == f"/services/{PROCEDURE}"
+    await page.goto("/")
+    assert not page.select("main .notice")
     await page.follow(text="Қызметті таңдау")
     await page.follow(f"[href=/services/{PROCEDURE}]")
     await fill_draft(page, visitors)

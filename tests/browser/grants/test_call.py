@@ -49,6 +49,7 @@ class Project:
     points: int = 7
     is_recommended: bool = True
     id: str = field(init=False)
+    receipt: PlainPage = field(init=False)
 
     def __post_init__(self) -> None:
         self.amount = 1_000_000 + 10_000 * self.index
@@ -95,21 +96,53 @@ async def set_up_call(department: Department) -> None:
     await page.submit({"amount": "40 000 000"})
 
 
+def fill_project(project: Project) -> dict[str, str]:
+    answers = {"title": f"=Жоба {project.index}", "kind_of_activity": "Аспап жасау", "amount": project.amount}
+    answers |= {"project_months": 1, "jobs": 2, "budget.1.item": "Жабдық"}
+    answers |= {"budget.1.from_grant": project.amount, "budget.1.own_funds": project.own}
+    return {f"project.{name}": str(value) for name, value in answers.items()}
+
+
 async def register(department: Department, project: Project) -> None:
     """Nobody has an e-mail address or a cabinet, which makes the most work for the office."""
     page = await department.open("clerk", "/services/abai-2026/innovation/register")
     applicant = {"kind": "entrepreneur", "number": project.iin, "name": "Әлия Нұрланова", "phone": "87011234567"}
-    answers = {"title": f"=Жоба {project.index}", "kind_of_activity": "Аспап жасау", "amount": project.amount}
-    answers |= {"project_months": 1, "jobs": 2, "budget.1.item": "Жабдық"}
-    answers |= {"budget.1.from_grant": project.amount, "budget.1.own_funds": project.own}
     await page.submit(
         {f"applicant.{name}": value for name, value in applicant.items()}
-        | {f"project.{name}": str(value) for name, value in answers.items()}
+        | fill_project(project)
         | {"documents.registration.scan": SCAN, "documents.business-plan.scan": SCAN}
         | {"applicant.language": "ru", "consent": "yes"},
         "Register",
     )
     project.id = page.response.url.path.split("/")[2]
+    project.receipt = copy(page)
+
+
+async def see_ground_of_refusal(department: Department, ineligible: Project, eligible: Project) -> None:
+    line = "A ground of refusal holds: The own contribution is below the required share of the budget"
+    assert (ineligible.receipt.read("[data-ground]"), eligible.receipt.select("[data-ground]")) == (line, [])
+    for address in (f"/cases/{ineligible.id}", f"/cases/{ineligible.id}/admit"):
+        page = await department.open("executor", address)
+        assert [read_text(one) for one in page.select("[data-ground]")] == [line]
+
+    clerk = await department.open("clerk", "/services/abai-2026/innovation/give-first-code")
+    number = make_valid_iin_or_bin("88010140001")
+    await clerk.submit({"number": number, "name": "Дана Байжан", "identity_seen": "yes"})
+    await department.choose_password("drafter", number, clerk.read("[data-code]"))
+    page = await department.open("drafter", "/services/abai-2026/innovation")
+    await page.submit(button="Apply")
+    draft = page.response.url.path
+    await page.follow("[data-command=give-own-data]")
+    await page.submit({"kind": "entrepreneur", "phone": "87011234567", "email": "dana@example.kz"})
+    await page.goto(f"{draft}/give-documents")
+    await page.submit({"documents.registration.scan": SCAN, "documents.business-plan.scan": SCAN})
+    for own, lines in ((100_000, [line]), (1_000_000, [])):
+        await page.goto(f"{draft}/give-project")
+        await page.submit(fill_project(Project(0, own=own)), "Save")
+        await page.goto(draft)
+        assert [read_text(one) for one in page.select("[data-ground]")] == lines, page.read()
+        await page.follow("[data-command=file-application]")
+        assert [read_text(one) for one in page.select("[data-ground]")] == lines
 
 
 async def examine(department: Department, projects: list[Project]) -> None:
@@ -212,6 +245,18 @@ async def pay(department: Department, winners: list[Project]) -> None:
     await page.submit()
 
 
+async def see_payment_in_cabinet(department: Department, winner: Project) -> None:
+    page = await department.open("winner", "/cabinet")
+    receipt = {"application": winner.receipt.read("h1 .num"), "code": winner.receipt.read("[data-code]")}
+    await page.submit({"number": winner.iin, "password": DEMO_PASSWORD, **receipt})
+    assert "Paid: 1 000 000 ₸" in page.read(f"a[href=/cases/{winner.id}]")
+    await page.goto(f"/cases/{winner.id}")
+    first_card = page.read("main section")
+    assert first_card.startswith("Paid: 1 000 000 ₸ 28 April Hand in the report"), first_card
+    assert len(page.select("[data-command=hand-in-report]")) == 1
+    assert not page.select("[data-obligation]") + page.select(".notice.late")
+
+
 async def enter_report(department: Department, project: Project, unspent: int) -> None:
     answers = {"spent": project.amount - unspent, "own_spent": project.own, "jobs_created": 2}
     typed = {f"answers.{name}": str(value) for name, value in answers.items()}
@@ -223,10 +268,24 @@ async def enter_report(department: Department, project: Project, unspent: int) -
 async def review_reports(department: Department, timely: Project, late: Project) -> None:
     """Paid on 28 April, a project of one month reports a month after its end. 28 June is a Sunday."""
     await department.pass_time("2026-06-01 10:00")
-    await enter_report(department, timely, unspent=0)
+    await enter_report(department, timely, unspent=60_000)
+    asked = (await department.open("winner", f"/cases/{timely.id}")).read("#return-to-close")
+    assert all(text in asked for text in ("60 000 ₸", VALUES["requisites/provider/account"]))
+    page = await department.open("executor", f"/cases/{timely.id}")
+    assert "once the recipient has returned 60 000 ₸" in page.read("[data-obligation]")
+    assert page.find("[data-obligation] .button").get("data-command") == "record-voluntary-contract-return"
+
+    await run_command(department, "executor", timely, "enter-report", {"answers.spent": "1000000", "text": "Осмотр"})
     stale = copy(await department.open("executor", f"/cases/{timely.id}/accept-report"))
     await run_command(department, "executor", timely, "enter-report", {"answers.jobs_created": "1", "text": "Осмотр"})
     await stale.submit(status=409)
+    page = await department.open("executor", f"/cases/{timely.id}")
+    assert [read_text(row) for row in page.select("[data-promises] tr")][-3:] == [
+        "Spent from the grant as the budget says 1 000 000 ₸ 1 000 000 ₸",
+        "Own funds spent 500 000 ₸ 500 000 ₸",
+        "Jobs created less than promised 2 1",
+    ]
+    assert page.select("[data-command=record-breach]")
     await run_command(department, "executor", timely, "accept-report")
     await hand_over(await department.open("clerk"))
     await department.pass_time("2026-07-01 10:00")
@@ -255,6 +314,7 @@ async def test_call_runs_from_its_set_up_to_a_repayment(tmp_path: Path, count: i
         await set_up_call(department)
         for project in projects:
             await register(department, project)
+        await see_ground_of_refusal(department, ineligible, winners[0])
         await examine(department, projects)
         await rank(department, projects, ineligible)
         await refuse_and_take_complaint(department, ineligible)
@@ -263,6 +323,7 @@ async def test_call_runs_from_its_set_up_to_a_repayment(tmp_path: Path, count: i
         await sign_contracts(department, winners)
         await pay(department, winners)
         assert len(department.shown) <= 25, department.shown
+        await see_payment_in_cabinet(department, winners[0])
         await review_reports(department, *winners[:2])
 
         page = await department.open("head", "/grants")

@@ -86,10 +86,16 @@ def check_vote(ledger: Ledger, shown: Fact) -> None:
 
 
 def check_review_of_report(ledger: Ledger, shown: Fact) -> None:
-    """An accepted report shows a `repay` of zero."""
+    """A breach beyond the calculation leaves the sum to the head. Any other breach needs a misused sum."""
+    application = ledger.cases[shown.case]
+    is_breach = shown.body["outcome"] == "breached"
+    if is_breach and application.is_breach_judged:
+        _require_sum(shown, "repay", Decimal(0))
+        return
     granted = ledger.get_chain(shown).granted.total()
-    report = ledger.cases[shown.case].reports[shown.body["review"]]
-    _require_sum(shown, "repay", law.calculate_misused_sum(granted, report))
+    misused = law.calculate_misused_sum(granted, application.reports[shown.body["review"]])
+    require(misused > 0 or not is_breach, "groundless-breach", f"the report of {shown.case} shows no misuse")
+    _require_sum(shown, "repay", misused)
 
 
 def check_announced_demand(ledger: Ledger, shown: Fact) -> None:

@@ -35,6 +35,7 @@ class Application:
     `earlier_sum` was voted in the cancelled case. A successor that is not scored again keeps its `ranked_sum`.
     `promised_sum` is the benefit's total on the day when the complaint was won. `reports` has the last answers for
     each review of the obligation, and `announcement` what was entered to announce the last demand.
+    `is_breach_judged` says that the last breach was recorded as going beyond the calculation.
     """
 
     family: Family
@@ -46,6 +47,7 @@ class Application:
     promised_sum: Decimal = ZERO
     reports: dict[int, dict[str, str]] = field(default_factory=dict)
     announcement: dict[str, Any] = field(default_factory=dict)
+    is_breach_judged: bool = False
 
     @property
     def proposed_sum(self) -> Decimal:
@@ -492,6 +494,9 @@ class Ledger:
 
     def hand_in_report(self, fact: Fact) -> None:
         self.cases[fact.case].reports[fact.body["review"]] = fact.body["answers"]
+
+    def record_breach(self, fact: Fact) -> None:
+        self.cases[fact.case].is_breach_judged = bool(fact.body.get("beyond_calculation"))
 
     def announce_demand(self, fact: Fact) -> None:
         self.cases[fact.case].announcement = fact.body

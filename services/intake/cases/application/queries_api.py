@@ -26,6 +26,7 @@ from services.intake.identity.account.redeeming import (
     is_code_on_registration_receipt_usable,
     list_issued_password_codes,
 )
+from shared.case.answers import create_case_calculator
 from shared.case.case import Case
 from shared.case.corrections import EVENT_TYPES_WITH_DOCUMENTS, list_digests_of_removed_files
 from shared.case.disputes.complaints import list_complaint_file_digests
@@ -95,9 +96,11 @@ async def get_receipt(
 ) -> ApplicationReceiptResponse:
     case = await _load_case_for_clerk(request, application, caller)
     clerk = await find_author_of_latest_event_of_type(request, application, ApplicationRegistered)
-    return build_receipt_response(
-        case, clerk, await find_account_setup_code_for_receipt(request, case, caller), language
-    )
+    code = await find_account_setup_code_for_receipt(request, case, caller)
+    work = await get_service_node(request).begin_unit_of_work()
+    figures = await load_figures_for_answers(work, case.edition)
+    calculator = create_case_calculator(case, case.calendar.to_local_date(work.now), figures)
+    return build_receipt_response(case, clerk, code, calculator, language)
 
 
 @router.get(

@@ -6,12 +6,15 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.cases.application.schemas import DeadlineWithExplanation, render_deadline_explanation
+from shared.case.answers import is_past_last_decision
 from shared.case.birth_dates import build_birth_date_warning
 from shared.case.case import Case
 from shared.contracts.common import StepDone
 from shared.contracts.intake import Document
 from shared.contracts.schema_names import published_as
 from shared.identity.number import find_iin_or_bin_warning
+from shared.procedure.calculation_summary import describe_holding_grounds
+from shared.procedure.calculator import Calculator
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
@@ -57,10 +60,13 @@ class ApplicationReceiptResponse(BaseModel):
     warning: str | None = Field(
         description="For the clerk: an anomaly in the applicant's IIN or BIN, or a date of birth that differs from an IIN"
     )
+    grounds: dict[str, str] = Field(
+        default_factory=dict, description="For the clerk: the grounds of refusal that the answers make true, by code"
+    )
 
 
 def build_receipt_response(
-    case: Case, clerk: UUID | None, code: OneTimeCodeOnReceipt | None, language: Language
+    case: Case, clerk: UUID | None, code: OneTimeCodeOnReceipt | None, calculator: Calculator, language: Language
 ) -> ApplicationReceiptResponse:
     registered = case.registered
     return ApplicationReceiptResponse(
@@ -80,6 +86,7 @@ def build_receipt_response(
         code_for=code and code.holder,
         code_unconfirmed=bool(code and code.unconfirmed),
         warning=_get_iin_or_bin_warning(case, language) or build_birth_date_warning(case, language),
+        grounds={} if is_past_last_decision(case) else describe_holding_grounds(calculator, language),
     )
 
 

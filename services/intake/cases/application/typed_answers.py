@@ -47,18 +47,18 @@ class ApplicantAnswers:
         return partial(Calculator, self.edition, received=received, entered=self.figures)
 
     @cached_property
-    def _calculator(self) -> Calculator:
+    def calculator(self) -> Calculator:
         return self.create_calculator(self.typed.answers)
 
     def list_asked_documents(self) -> list[Document]:
         """A document whose condition is unknown may be handed in, but is not required."""
         asked = []
         for document in self.edition.procedure.documents:
-            holds = document.when is None or self._calculator.check_condition(document.when)
+            holds = document.when is None or self.calculator.check_condition(document.when)
             if holds is not False:
                 asked.append(document if holds else document.model_copy(update={"required": False}))
         return asked
 
     def list_skipped_steps(self) -> tuple[str, ...]:
         steps = self.edition.procedure.steps.items()
-        return tuple(code for code, (_, step) in steps if step.when and self._calculator.is_ruled_out(step.when))
+        return tuple(code for code, (_, step) in steps if step.when and self.calculator.is_ruled_out(step.when))

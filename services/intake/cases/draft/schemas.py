@@ -13,6 +13,7 @@ from shared.contracts.schema_names import published_as
 from shared.kernel.store.documents import StoredDocumentMetadata
 from shared.procedure.act import RegulationEdition
 from shared.procedure.answer_tables import lay_out_answers
+from shared.procedure.calculation_summary import describe_holding_grounds
 from shared.procedure.calls import Call, local_time_to_instant
 from shared.procedure.display_names import get_display_names, get_form_field_title
 from shared.texts.commands import get_choice_titles, get_command_field_texts, get_command_text
@@ -74,6 +75,10 @@ class DraftApplicationResponse(DraftApplicationListItem):
     parts: list[DraftSectionResponse]
     documents: list[DraftDocumentResponse]
     complete: bool
+    grounds: dict[str, str] = Field(
+        default_factory=dict,
+        description="The grounds of refusal that the answers make true: titles by code. They do not prevent filing",
+    )
     opens: AwareDatetime | None = Field(description="When the next call for applications opens, if none is open now")
     closes: AwareDatetime | None = Field(description="When the open call closes")
     outside_call: bool = Field(description="The procedure accepts applications only during calls, and none is open")
@@ -110,6 +115,7 @@ def build_draft_response(
         parts=_build_draft_sections(draft, missing, language),
         documents=_build_draft_document_responses(draft, missing.get("documents", ()), scans, language),
         complete=not missing,
+        grounds=describe_holding_grounds(draft.answers.calculator, language),
         opens=local_time_to_instant(next_call.opens, zone) if next_call and not open_call else None,
         closes=local_time_to_instant(open_call.closes, zone) if open_call else None,
         outside_call=draft.edition.procedure.calls is not None and open_call is None,

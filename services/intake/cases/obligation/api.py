@@ -1,6 +1,6 @@
 """The route that shows a grant's obligations and the demands on it."""
 
-from datetime import datetime
+from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
@@ -8,8 +8,11 @@ from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.obligation import schemas
+from services.intake.cases.obligation.answers import check_report_for_breach
+from services.intake.cases.obligation.promises import compare_with_promises
 from shared.case.case import Case
 from shared.case.corrections import list_digests_of_removed_files
+from shared.case.loading import load_case_with_predecessors
 from shared.case.money.demands import (
     Demand,
     build_demand_paper_path,
@@ -17,13 +20,19 @@ from shared.case.money.demands import (
     get_sum_given_back,
     list_demands,
 )
+from shared.case.money.figures import load_entered_reference_amounts
+from shared.case.money.revocable_sum import calculate_kept_sum
 from shared.case.obligations.grant import collect_answers_of_grant, list_names_of_grant
 from shared.case.obligations.periods import build_request_to_repay
 from shared.case.obligations.reviews import ObligationReview, list_reviews_to_show
 from shared.contracts.answers import unpack_answers
 from shared.contracts.common import CaseFact
 from shared.contracts.obligations import ObligationExtended, ObligationReported, ObligationReviewed
+from shared.documents.repayment import describe_how_to_repay
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answer_tables import LaidOutAnswers, lay_out_answers
+from shared.procedure.figures import OperatorEnteredReferenceAmounts
+from shared.procedure.obligation_calculation import BreachFinding
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.hearing_routes import CallerAllowedToReadDecisions, open_case_to_read_decision
@@ -39,15 +48,20 @@ async def get_obligations(
 ) -> schemas.ObligationsResponse:
     work, case = await open_case_to_read_decision(request, caller, application)
     return schemas.ObligationsResponse(
-        reviews=[_describe_review(review, work.now, language) for review in list_reviews_to_show(case)],
+        reviews=[await _describe_review(work, review, language) for review in list_reviews_to_show(case)],
         demands=[_describe_demand(case, demand) for demand in list_demands(case)],
         given_back=f"{get_sum_given_back(case):.2f}",
     )
 
 
-def _describe_review(review: ObligationReview, now: datetime, language: Language) -> schemas.ObligationReviewResponse:
-    entries = (_describe_entry(review.case, event.body, language) for event in review.events)
-    is_overdue = review.is_overdue(now)
+async def _describe_review(
+    work: UnitOfWork, review: ObligationReview, language: Language
+) -> schemas.ObligationReviewResponse:
+    figures = await load_entered_reference_amounts(work, review.case.edition.act.code) if review.report else {}
+    entries = (_describe_entry(review.case, event.body, figures, language) for event in review.events)
+    is_overdue = review.is_overdue(work.now)
+    finding = await check_report_for_breach(work, review) if review.state == "handed-in" else BreachFinding(None)
+    uncovered = review.uncovered if finding.repay is None else finding.repay - review.covered
     return schemas.ObligationReviewResponse(
         id=review.id,
         obligation=review.obligation.code,
@@ -61,19 +75,36 @@ def _describe_review(review: ObligationReview, now: datetime, language: Language
         is_overdue=is_overdue,
         due=review.due and review.due.astimezone(review.case.calendar.zone),
         repay=None if review.uncovered is None else f"{review.uncovered:.2f}",
+        shows_breach=bool(finding.is_breached) and not review.is_made_good(finding.repay),
+        return_to_close=await _describe_return(work, review, uncovered, language) if uncovered else None,
         entries=[entry for entry in entries if entry],
     )
 
 
-def _describe_entry(case: Case, body: CaseFact, language: Language) -> schemas.ObligationEntryResponse | None:
+async def _describe_return(
+    work: UnitOfWork, review: ObligationReview, amount: Decimal, language: Language
+) -> schemas.ReturnToClose | None:
+    """No return settles an obligation that has a `stop`, and nobody is asked for more than they have got and kept."""
+    if review.is_closed or review.obligation.stop:
+        return None
+    if not 0 < amount <= calculate_kept_sum(await load_case_with_predecessors(work, review.case)):
+        return None
+    return schemas.ReturnToClose(sum=f"{amount:.2f}", how=(await describe_how_to_repay(work, review.case))[language])
+
+
+def _describe_entry(
+    case: Case, body: CaseFact, figures: OperatorEnteredReferenceAmounts, language: Language
+) -> schemas.ObligationEntryResponse | None:
     fields: dict[str, Any]
     match body:
         case ObligationReported():
             removed = list_digests_of_removed_files(case)
+            reported = unpack_answers(body.answers)
             fields = {
                 "kind": "entered" if body.is_by_official else "reported",
                 "text": body.text and body.text.text,
-                "answers": _lay_out_report(case, unpack_answers(body.answers), language),
+                "answers": _lay_out_report(case, reported, language),
+                "promised": compare_with_promises(case, reported, figures, language),
                 "scans": [digest for digest in body.scans if digest not in removed],
             }
         case ObligationReviewed():

@@ -11,6 +11,7 @@ from shared.case.people.representation import can_act_for_applicant
 from shared.contracts.answers import unpack_answers
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.obligation_calculation import BreachFinding
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.fields import upload_field
@@ -41,8 +42,6 @@ async def list_obligation_commands(
 async def _list_officials_commands(
     work: UnitOfWork, review: ObligationReview, path: Mapping[str, object], language: Language
 ) -> list[CandidateCommand]:
-    repay = (await check_report_for_breach(work, review)).repay
-    calculated = {} if repay is None else {"to_repay": f"{repay:.2f}"}
     enter = CandidateCommand("enter-report", handlers.report_on_obligation, path, required_fields=("text",))
     later = {"until": handlers.find_earliest_extension(review, work.now).isoformat()}
     last_day = {"present_last_day": review.case.calendar.to_local_date(review.due)} if review.due else {}
@@ -50,12 +49,22 @@ async def _list_officials_commands(
         CandidateCommand(
             "accept-report", handlers.accept_obligation_report, path, {"version_seen": len(review.events)}
         ),
-        CandidateCommand("record-breach", handlers.record_obligation_breach, path, summary_values=calculated),
+        _offer_breach(review, await check_report_for_breach(work, review), path),
         CandidateCommand("return-report", handlers.return_obligation_report, path),
         _add_report_fields(enter, review, language),
         CandidateCommand("extend-obligation", handlers.extend_obligation, path, example=later, summary_values=last_day),
         CandidateCommand("excuse-obligation", handlers.excuse_obligation, path),
     ]
+
+
+def _offer_breach(review: ObligationReview, finding: BreachFinding, path: Mapping[str, object]) -> CandidateCommand:
+    """The executor is asked whether the breach goes beyond the calculation only while that asks money back."""
+    offer = CandidateCommand("record-breach", handlers.record_obligation_breach, path)
+    if finding.is_breached is False or review.is_made_good(finding.repay):
+        return replace(offer, preset_fields={"beyond_calculation": True}, required_fields=("beyond_calculation",))
+    if finding.repay is None:
+        return replace(offer, omitted_fields=("beyond_calculation",))
+    return replace(offer, summary_values={"to_repay": f"{finding.repay:.2f}"})
 
 
 def _add_report_fields(offer: CandidateCommand, review: ObligationReview, language: Language) -> CandidateCommand:

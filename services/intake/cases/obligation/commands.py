@@ -27,9 +27,19 @@ class AcceptObligationReport(Command):
 
 
 class ExplainObligationReview(Command):
-    """Returns the report, records a breach, or excuses or reopens the review."""
+    """Returns the report, or excuses or reopens the review."""
 
     reason: PrintedText
+
+
+class RecordObligationBreach(ExplainObligationReview):
+    """Records a breach, for the head to decide."""
+
+    beyond_calculation: bool = Field(
+        False,
+        description="The breach is one that the act's formulas do not find, or not in full. "
+        "The head then states the sum, and a return of the calculated sum does not close the review",
+    )
 
 
 class ExtendObligation(Command):

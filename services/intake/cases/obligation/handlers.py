@@ -84,10 +84,12 @@ async def accept_obligation_report(
 
 @router.command("/breach", "Record that the report shows a breach, for the head to decide", roles=[Role.EXECUTOR])
 async def record_obligation_breach(
-    work: UnitOfWork, acting: ActorContext, application: UUID, review: str, command: commands.ExplainObligationReview
+    work: UnitOfWork, acting: ActorContext, application: UUID, review: str, command: commands.RecordObligationBreach
 ) -> str:
     found = await _load_review(work, acting, application, review, Role.EXECUTOR)
     _require_state(found, "handed-in")
+    if command.beyond_calculation:
+        return _record_outcome(work, found, "breached", command.reason)
     finding = await check_report_for_breach(work, found)
     if finding.is_breached is False:
         raise refusals.ReportShowsNoBreach

@@ -36,7 +36,7 @@ class ReportShowsBreach(Refused):
 
 
 class ReportShowsNoBreach(Refused):
-    """By the act's condition, the report's answers are no breach."""
+    """By the act's condition, the report's answers are no breach. Any other breach needs `beyond_calculation`."""
 
 
 class NothingLeftToReturn(Refused):

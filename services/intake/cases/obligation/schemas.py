@@ -11,6 +11,13 @@ from shared.contracts.obligations import ReviewOutcome
 from shared.procedure.answer_tables import LaidOutAnswers
 
 
+class PromisedNumber(BaseModel):
+    """What the recipient has promised for a number in a report."""
+
+    value: str = Field(description="As a person reads it")
+    is_missed: bool = Field(description="The reported number is lower")
+
+
 class ObligationEntryResponse(BaseModel):
     """A report, or what an official did about the review."""
 
@@ -19,7 +26,15 @@ class ObligationEntryResponse(BaseModel):
     at: AwareDatetime
     text: str | None
     answers: LaidOutAnswers | None = None
+    promised: dict[str, PromisedNumber] = Field(default_factory=dict, description="By the code of a line in `answers`")
     scans: list[str] = Field(default_factory=list, description="The digests of a report's files")
+
+
+class ReturnToClose(BaseModel):
+    """The voluntary return after which a handed-in report can be accepted, or a recorded breach is settled."""
+
+    sum: str
+    how: str = Field(description="The account and the payment's purpose")
 
 
 class ObligationReviewResponse(BaseModel):
@@ -40,6 +55,8 @@ class ObligationReviewResponse(BaseModel):
     is_overdue: bool
     due: AwareDatetime | None
     repay: str | None = Field(description="What a breach asks back beyond the demands and voluntary returns so far")
+    shows_breach: bool = Field(False, description="The act's condition keeps the handed-in report from being accepted")
+    return_to_close: ReturnToClose | None = None
     entries: list[ObligationEntryResponse] = Field(description="Oldest first")
 
 

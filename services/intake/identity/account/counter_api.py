@@ -47,6 +47,7 @@ async def get_my_account_security(
     return AccountSecurityResponse(
         limited_to=None if scope is None else [get_office_title(office) for office in scope.offices],
         by_certificate=await sessions.can_skip_old_password(work.store.pool, caller.session),
+        by_password=await sessions.is_session_opened_by_password_alone(work.store.pool, caller.session),
         notices=[
             AccountNoticeListItem(
                 change=notice.change,

@@ -147,6 +147,7 @@ class AccountSecurityResponse(BaseModel):
     by_certificate: bool = Field(
         description="Whether this is a recent login by certificate, which may set a password without the old one"
     )
+    by_password: bool = Field(False, description="Whether this login was made with the password alone")
     notices: list[AccountNoticeListItem] = Field(description="Newest first")
 
 

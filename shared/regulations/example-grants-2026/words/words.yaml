@@ -14,3 +14,7 @@ eligibility:
     kk: "Өңірде тіркелген жеке кәсіпкерлер мен заңды тұлғалар."
     ru: "Индивидуальные предприниматели и юридические лица, зарегистрированные в регионе."
     en: "Entrepreneurs and companies that are registered in the region."
+promised:
+  spent: granted
+  own_spent: own_total
+  jobs_created: jobs
