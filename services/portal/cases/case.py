@@ -165,7 +165,7 @@ async def case_page(visit: PortalRequestContext) -> Response:
         part=view.part,
         is_whole=view.part == WHOLE_PAGE,
         tabs=_list_tabs(view, conversation) if visit.handles_cases else None,
-        is_paid=_is_contract_paid(state),
+        is_paid=_has_paid_grant_in_force(state),
         headline=select_message_for_case_page_headline(state),
         person=person,
         conversation=conversation,
@@ -235,6 +235,7 @@ def _has_signed_contract(state: CaseState) -> bool:
     return "result" in state and state["result"] is not None and state["result"]["event"] == "ContractSigned"
 
 
-def _is_contract_paid(state: CaseState) -> bool:
-    payment = state["grant_payment"] if "status" in state else None
-    return payment is not None and payment["outcome"] == "paid"
+def _has_paid_grant_in_force(state: CaseState) -> bool:
+    if "status" not in state or state["is_revoked"] or (state["succession"] and state["succession"]["cancelled"]):
+        return False
+    return state["grant_payment"] is not None and state["grant_payment"]["outcome"] == "paid"

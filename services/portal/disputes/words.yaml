@@ -98,6 +98,7 @@ report-figure: {kk: "Көрсеткіш", ru: "Показатель", en: "Figur
 report-promised: {kk: "Уәде етілгені", ru: "Обещано", en: "Promised"}
 report-reported: {kk: "Есеп бойынша", ru: "По отчёту", en: "Reported"}
 report-below-promise: {kk: "уәдеден аз", ru: "меньше обещанного", en: "less than promised"}
+report-history: {kk: "Бұрынғы жазбалар мен файлдар", ru: "Прежние записи и файлы", en: "Earlier entries and files"}
 report-without-files: {kk: "Есепке файл тіркелмеген.", ru: "Файлы к отчёту не приложены.", en: "The report has no files."}
 report-shows-breach:
   kk: "Есепті қабылдау мүмкін емес: оның жауаптары бойынша міндеттеме бұзылған."

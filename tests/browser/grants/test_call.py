@@ -255,6 +255,7 @@ async def see_payment_in_cabinet(department: Department, winner: Project) -> Non
     assert first_card.startswith("Paid: 1 000 000 ₸ 28 April Hand in the report"), first_card
     assert len(page.select("[data-command=hand-in-report]")) == 1
     assert not page.select("[data-obligation]") + page.select(".notice.late")
+    assert "Done late. It was due on 27 April" in page.read("details .way")
 
 
 async def enter_report(department: Department, project: Project, unspent: int) -> None:
@@ -280,7 +281,7 @@ async def review_reports(department: Department, timely: Project, late: Project)
     await run_command(department, "executor", timely, "enter-report", {"answers.jobs_created": "1", "text": "Осмотр"})
     await stale.submit(status=409)
     page = await department.open("executor", f"/cases/{timely.id}")
-    assert [read_text(row) for row in page.select("[data-promises] tr")][-3:] == [
+    assert [read_text(row) for row in page.select("[data-promises] tr")][1:4] == [
         "Spent from the grant as the budget says 1 000 000 ₸ 1 000 000 ₸",
         "Own funds spent 500 000 ₸ 500 000 ₸",
         "Jobs created less than promised 2 1",
