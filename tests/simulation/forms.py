@@ -23,7 +23,13 @@ EXTENSIONS = [{"until": f"day+{days}"} for days in (300, 900)]
 """An obligation's new day must follow its present one, which is later than any day of the history."""
 NEVER_FILLED = {"signature", "at", "same_person", "same_people", "happened_on", "cash"}
 UUID_PATTERN = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-PLAIN_VALUE_BY_FIELD = {"project.amount": "600000", "amount": "20000000", "count": "40", "starts_at": "soon"}
+PLAIN_VALUE_BY_FIELD = {
+    "project.amount": "600000",
+    "amount": "20000000",
+    "count": "40",
+    "starts_at": "soon",
+    "beyond_calculation": False,
+}
 MAX_INTEGER = 10
 MAX_NAMED_EXPERTS = 2
 """The others can replace those who declare a conflict of interest. Nobody is hired during a history."""
@@ -49,7 +55,7 @@ def fill_plainly(schema: Json, enter: Json, path: str = "") -> Any:
     if schema.get("format") == "documents":
         return _fill_documents(schema)
     if choices := list_choices(schema):
-        return choices[0]
+        return PLAIN_VALUE_BY_FIELD.get(path, choices[0])
     if has_typed_fields(schema):
         untyped = {name: inner for name, inner in schema["properties"].items() if not inner.get("typed")}
         return fill_plainly(schema | {"properties": untyped}, enter, path) | fill_typed_fields(schema, enter, path)

@@ -236,6 +236,6 @@ def _has_signed_contract(state: CaseState) -> bool:
 
 
 def _has_paid_grant_in_force(state: CaseState) -> bool:
-    if "status" not in state or state["is_revoked"] or (state["succession"] and state["succession"]["cancelled"]):
+    if "grant_payment" not in state or not state["grant_payment"] or state["grant_payment"]["outcome"] != "paid":
         return False
-    return state["grant_payment"] is not None and state["grant_payment"]["outcome"] == "paid"
+    return not (state["is_revoked"] or (state["succession"] and state["succession"]["cancelled"]))

@@ -45,11 +45,12 @@ commands:
       reason:
         title: {kk: "Бұзушылықтың мәні (алушы оқиды)", ru: "В чём нарушение (это прочтёт получатель)", en: "What the breach is (the recipient reads this)"}
       beyond_calculation:
-        title: {kk: "Бұзушылық бұл сомамен шектелмейді", ru: "Нарушение не сводится к этой сумме", en: "The breach goes beyond this sum"}
+        verdict: [breach-beyond-calculation, breach-as-calculated]
+        title: {kk: "Бұзушылық есептелген сомамен шектеле ме?", ru: "Сводится ли нарушение к рассчитанной сумме?", en: "Is the calculated sum the whole breach?"}
         hint:
-          kk: "Мысалы, уәде етілген жұмыс орындары ашылмаған. Онда соманы басшы белгілейді, ал есептелген соманы қайтару тексеруді жаппайды."
-          ru: "Например, не созданы обещанные рабочие места. Тогда сумму определит руководитель, а возврат рассчитанной суммы не закроет проверку."
-          en: "For example, the promised jobs are missing. The head then states the sum, and a return of the calculated one does not close the review."
+          kk: "Басқа бұзушылық болса, мысалы, жұмыс орындары ашылмаса, есептелген соманы қайтару тексеруді жаппайды."
+          ru: "Если нарушено и другое, например не созданы рабочие места, возврат рассчитанной суммы не закроет проверку."
+          en: "If more is broken, for example jobs are missing, a return of the calculated sum does not close the review."
       to_repay:
         title: {kk: "Есеп бойынша қайтарылатын барлық сома, теңге", ru: "Всего к возврату по расчёту, тенге", en: "Total to return by the calculation, tenge"}
         format: money

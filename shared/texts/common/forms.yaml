@@ -163,6 +163,8 @@ values:
   negative: {kk: "Теріс", ru: "Отрицательный", en: "Negative"}
   recommended: {kk: "Жобаны қолдауды ұсынамын", ru: "Рекомендую поддержать проект", en: "I recommend supporting the project"}
   not-recommended: {kk: "Жобаны қолдауды ұсынбаймын", ru: "Не рекомендую поддерживать проект", en: "I do not recommend supporting the project"}
+  breach-beyond-calculation: {kk: "Жоқ, соманы басшы белгілейді", ru: "Нет, сумму определит руководитель", en: "No, the head states the sum"}
+  breach-as-calculated: {kk: "Иә, тек осы сома", ru: "Да, только эта сумма", en: "Yes, only that sum"}
   claim-paid-sum: {kk: "Иә, қайтаруды талап ету", ru: "Да, потребовать вернуть", en: "Yes, claim it back"}
   spare-paid-sum: {kk: "Жоқ, талап етпеу", ru: "Нет, не требовать", en: "No, do not claim it"}
   for: {kk: "Қолдаймын", ru: "За", en: "In favour"}

@@ -293,7 +293,8 @@ async def review_reports(department: Department, timely: Project, late: Project)
     assert "was due on 29 June" in (await department.open("head", "/grants")).read_row(f"/cases/{late.id}")
 
     await enter_report(department, late, unspent=300_000)
-    await run_command(department, "executor", late, "record-breach", {"reason": "Станок не куплен."})
+    breach = {"reason": "Станок не куплен.", "beyond_calculation": "false"}
+    await run_command(department, "executor", late, "record-breach", breach)
     await run_command(department, "head", late, "intend-demand-for-breach")
     await hand_over(await department.open("clerk"))
     await department.pass_time("2026-07-08 10:00")
