@@ -105,7 +105,7 @@ async def fetch_account_id_of_session(pool: DbPool, session: UUID | None) -> UUI
     raise LoginSessionNoLongerValid
 
 
-async def is_session_opened_by_password_alone(pool: DbPool, session: UUID) -> bool:
+async def is_session_opened_by_password_alone(pool: DbPool, session: UUID | None) -> bool:
     return bool(await pool.fetchval(SELECT_LOGIN_METHOD_SQL, session) == LoginWay.PASSWORD)
 
 
