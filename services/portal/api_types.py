@@ -2344,6 +2344,7 @@ class AccountNoticeListItem(TypedDict):
 class AccountSecurityResponse(TypedDict):
     limited_to: list[str] | None
     by_certificate: bool
+    by_password: bool
     notices: list[AccountNoticeListItem]
 
 
@@ -2812,12 +2813,25 @@ class CaseNotesResponse(TypedDict):
 
 
 @final
+class ReturnToClose(TypedDict):
+    sum: str
+    how: str
+
+
+@final
+class PromisedNumber(TypedDict):
+    value: str
+    is_missed: bool
+
+
+@final
 class ObligationEntryResponse(TypedDict):
     kind: Literal["reported", "entered", "extended"] | Literal["accepted", "returned", "breached", "excused", "reopened"]
     title: str
     at: str
     text: str | None
     answers: LaidOutAnswers | None
+    promised: dict[str, PromisedNumber]
     scans: list[str]
 
 
@@ -2835,6 +2849,8 @@ class ObligationReviewResponse(TypedDict):
     is_overdue: bool
     due: str | None
     repay: str | None
+    shows_breach: bool
+    return_to_close: ReturnToClose | None
     entries: list[ObligationEntryResponse]
 
 
@@ -2923,6 +2939,7 @@ class ApplicationReceiptResponse(TypedDict):
     code_for: str | None
     code_unconfirmed: bool
     warning: str | None
+    grounds: dict[str, str]
 
 
 @final
@@ -3015,6 +3032,7 @@ class DraftApplicationResponse(TypedDict):
     parts: list[DraftSectionResponse]
     documents: list[DraftDocumentResponse]
     complete: bool
+    grounds: dict[str, str]
     opens: str | None
     closes: str | None
     outside_call: bool

@@ -165,6 +165,7 @@ async def case_page(visit: PortalRequestContext) -> Response:
         part=view.part,
         is_whole=view.part == WHOLE_PAGE,
         tabs=_list_tabs(view, conversation) if visit.handles_cases else None,
+        is_paid=_has_paid_grant_in_force(state),
         headline=select_message_for_case_page_headline(state),
         person=person,
         conversation=conversation,
@@ -232,3 +233,9 @@ def _has_contract_in_force(state: CaseState) -> bool:
 
 def _has_signed_contract(state: CaseState) -> bool:
     return "result" in state and state["result"] is not None and state["result"]["event"] == "ContractSigned"
+
+
+def _has_paid_grant_in_force(state: CaseState) -> bool:
+    if "grant_payment" not in state or not state["grant_payment"] or state["grant_payment"]["outcome"] != "paid":
+        return False
+    return not (state["is_revoked"] or (state["succession"] and state["succession"]["cancelled"]))
