@@ -124,6 +124,7 @@ class TokenClaims(BaseModel):
     sub: str | None = None
     exp: float = 0
     grants: list[dict[str, str]] = []
+    features: list[str] | None = None
 
 
 @lru_cache(1_000)

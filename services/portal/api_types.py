@@ -1210,6 +1210,64 @@ class ContractMoneyResponse(TypedDict):
 
 
 @final
+class CommissionWaitingProcedure(TypedDict):
+    code: str
+    title: str
+
+
+class PendingCommissionTask(TypedDict):
+    application: str
+    applications: list[str]
+    number: str
+    about: str | None
+    procedure: CommissionWaitingProcedure
+    action: str
+    title: str
+    step: str
+    kind: str
+    part: str | None
+    role: Literal["applicant", "representative", "chancellery", "head", "executor", "institute-head", "institute-expert", "secretary", "member", "chair", "financial-agency", "site-commission", "district-department", "registry-officer", "evaluator", "evaluated-body", "reporter", "operator", "auditor", "system", "agency", "payer"]
+    role_name: str
+    paragraph: str | None
+    since: str | None
+    due: str | None
+    overdue: bool
+    sitting: str | None
+    place: str | None
+    href: str
+
+
+@final
+class WorkItem(TypedDict):
+    id: str | None
+    provider: str | None
+    application: str | None
+    number: str | None
+    name: str | None
+    about: str | None
+    author: str | None
+    sum: str | None
+    recipients: int | None
+    contract_task: Literal["conflict", "withheld", "due", "owed"] | None
+    due: str | None
+
+
+@final
+class WorkGroup(TypedDict):
+    kind: Literal["hand-over", "message", "account-code", "account-name", "import", "import-reversal", "confirmation", "pay-list", "goods", "contract", "review"]
+    count: int
+    late: int
+    today: int
+    items: list[WorkItem]
+
+
+@final
+class CurrentCommissionWork(TypedDict):
+    sitting_tasks: list[PendingCommissionTask]
+    groups: list[WorkGroup]
+
+
+@final
 class BankReturnResponse(TypedDict):
     on: str
     reference: str | None
@@ -1276,6 +1334,15 @@ class EntitlementResponse(TypedDict):
     payments: list[BenefitPaymentResponse]
     repayments: list[RepaymentResponse]
     write_offs: list[WriteOffResponse]
+
+
+@final
+class CallGrantTotals(TypedDict):
+    key: str
+    provider: str
+    title: str
+    closes: str
+    totals: list[GrantStageTotal]
 
 
 @final
@@ -2010,40 +2077,6 @@ class SittingTableResponse(TypedDict):
     index: str | None
     total: str
     budget_left: str | None
-
-
-@final
-class CommissionWaitingProcedure(TypedDict):
-    code: str
-    title: str
-
-
-class PendingCommissionTask(TypedDict):
-    application: str
-    applications: list[str]
-    number: str
-    about: str | None
-    procedure: CommissionWaitingProcedure
-    action: str
-    title: str
-    step: str
-    kind: str
-    part: str | None
-    role: Literal["applicant", "representative", "chancellery", "head", "executor", "institute-head", "institute-expert", "secretary", "member", "chair", "financial-agency", "site-commission", "district-department", "registry-officer", "evaluator", "evaluated-body", "reporter", "operator", "auditor", "system", "agency", "payer"]
-    role_name: str
-    paragraph: str | None
-    since: str | None
-    due: str | None
-    overdue: bool
-    sitting: str | None
-    place: str | None
-    href: str
-
-
-@final
-class PagePendingCommissionTask(TypedDict):
-    items: list[PendingCommissionTask]
-    next: str | None
 
 
 @final
@@ -2961,16 +2994,6 @@ class CalendarYearResponse(TypedDict):
     special_days: list[CalendarDayResponse]
     amendments: list[CalendarAmendmentResponse]
     overridden_days: list[str]
-
-
-@final
-class CounterRequestListItem(TypedDict):
-    id: str
-    change: Literal["password", "name"]
-    application: str
-    number: str
-    clerk: str | None
-    until: str
 
 
 @final
@@ -4405,6 +4428,82 @@ class CalendarPreview(TypedDict):
 
 
 @final
+class OtherCaseDeadline(TypedDict):
+    action: str
+    title: str
+    due: str
+
+
+@final
+class TaskComplaintReference(TypedDict):
+    id: str
+    number: str
+
+
+@final
+class WorkQueueTaskResponse(TypedDict):
+    application: str
+    number: str
+    about: str | None
+    applicant: str | None
+    address: str | None
+    is_home_visit: bool
+    unit: str | None
+    procedure: PublicServiceTitleResponse
+    action: str
+    title: str
+    step: str
+    step_title: str
+    kind: Literal["register", "assign", "check", "send", "bring", "examine", "pass-on", "inquire", "report", "compute-income", "convene", "sit", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "determine", "pay", "prepare-result", "sign-result", "register-result", "issue", "sign-contract", "notify", "pass_on_complaint", "answer_complaint", "resume_benefit", "carry_out", "review_obligation", "decide_breach", "decide_revocation", "review_early_decision", "enter_household", "correct_income"]
+    part: str | None
+    role: Literal["applicant", "representative", "chancellery", "head", "executor", "institute-head", "institute-expert", "secretary", "member", "chair", "financial-agency", "site-commission", "district-department", "registry-officer", "evaluator", "evaluated-body", "reporter", "operator", "auditor", "system", "agency", "payer"]
+    role_name: str
+    provider: str
+    office: str
+    paragraph: str | None
+    since: str | None
+    due: str | None
+    by_outcome: list[StepOutcomeDeadline]
+    case_deadline: OtherCaseDeadline | None
+    overdue: bool
+    escalated: bool
+    reminded: bool
+    holder: Official | None
+    why: list[str]
+    complaint: TaskComplaintReference | None
+    held: bool
+    refusal_schedule: RefusalScheduleResponse | None
+    revocation_schedule: RefusalScheduleResponse | None
+
+
+@final
+class OpenTaskCountsResponse(TypedDict):
+    all: int
+    overdue: int
+    late: int
+    today: int
+    colleagues: int
+
+
+@final
+class OwnTaskCounts(TypedDict):
+    all: int
+    late: int
+    today: int
+
+
+@final
+class CurrentTasksPage(TypedDict):
+    items: list[WorkQueueTaskResponse]
+    next: str | None
+    counts: OpenTaskCountsResponse
+    own: OwnTaskCounts
+    groups: list[WorkGroup]
+    grounds: dict[str, list[str]]
+    sitting_schedules: dict[str, RefusalScheduleResponse]
+
+
+@final
 class ExpiringBenefitCounts(TypedDict):
     provider: str
     title: str
@@ -4474,11 +4573,6 @@ class PageNoticeToHandOver(TypedDict):
 
 
 @final
-class HandOverCount(TypedDict):
-    count: int
-
-
-@final
 class CommissionMemberLetterResponse(TypedDict):
     id: str
     at: str
@@ -4494,77 +4588,6 @@ class CommissionMemberLetterResponse(TypedDict):
 class PageCommissionMemberLetterResponse(TypedDict):
     items: list[CommissionMemberLetterResponse]
     next: str | None
-
-
-@final
-class OtherCaseDeadline(TypedDict):
-    action: str
-    title: str
-    due: str
-
-
-@final
-class TaskComplaintReference(TypedDict):
-    id: str
-    number: str
-
-
-@final
-class WorkQueueTaskResponse(TypedDict):
-    application: str
-    number: str
-    about: str | None
-    applicant: str | None
-    address: str | None
-    is_home_visit: bool
-    unit: str | None
-    procedure: PublicServiceTitleResponse
-    action: str
-    title: str
-    step: str
-    step_title: str
-    kind: Literal["register", "assign", "check", "send", "bring", "examine", "pass-on", "inquire", "report", "compute-income", "convene", "sit", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "determine", "pay", "prepare-result", "sign-result", "register-result", "issue", "sign-contract", "notify", "pass_on_complaint", "answer_complaint", "resume_benefit", "carry_out", "review_obligation", "decide_breach", "decide_revocation", "review_early_decision", "enter_household", "correct_income"]
-    part: str | None
-    role: Literal["applicant", "representative", "chancellery", "head", "executor", "institute-head", "institute-expert", "secretary", "member", "chair", "financial-agency", "site-commission", "district-department", "registry-officer", "evaluator", "evaluated-body", "reporter", "operator", "auditor", "system", "agency", "payer"]
-    role_name: str
-    provider: str
-    office: str
-    paragraph: str | None
-    since: str | None
-    due: str | None
-    by_outcome: list[StepOutcomeDeadline]
-    case_deadline: OtherCaseDeadline | None
-    overdue: bool
-    escalated: bool
-    reminded: bool
-    holder: Official | None
-    why: list[str]
-    complaint: TaskComplaintReference | None
-    held: bool
-    refusal_schedule: RefusalScheduleResponse | None
-    revocation_schedule: RefusalScheduleResponse | None
-
-
-@final
-class PageWorkQueueTaskResponse(TypedDict):
-    items: list[WorkQueueTaskResponse]
-    next: str | None
-
-
-@final
-class OpenTaskCountsResponse(TypedDict):
-    all: int
-    overdue: int
-    late: int
-    today: int
-    colleagues: int
-
-
-@final
-class OwnTaskCounts(TypedDict):
-    all: int
-    late: int
-    today: int
 
 
 @final
@@ -5501,11 +5524,15 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/commission/v1/contracts/{application}/money"], /, *, application: PathValue) -> ContractMoneyResponse: ...
         @overload
+        async def read(self, route: Literal["/api/commission/v1/current-work"], /, *, counts_only: QueryValue = None, after: QueryValue = None) -> CurrentCommissionWork: ...
+        @overload
         async def read(self, route: Literal["/api/commission/v1/entitlements/{entitlement}"], /, *, entitlement: PathValue) -> EntitlementResponse: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/entitlements/{entitlement}/commands"], /, *, entitlement: PathValue, after: QueryValue = None) -> list[AvailableCommandResponse]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/entitlements/{entitlement}/outcomes"], /, *, entitlement: PathValue) -> list[ReportedOutcomeResponse]: ...
+        @overload
+        async def read(self, route: Literal["/api/commission/v1/grant-totals"], /) -> list[CallGrantTotals]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/lists/{application}/granting"], /, *, application: PathValue) -> GrantingProgressResponse: ...
         @overload
@@ -5554,8 +5581,6 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/commission/v1/sittings/{sitting}/refused-items"], /, *, sitting: PathValue) -> list[RefusedItemResponse]: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/sittings/{sitting}/results"], /, *, sitting: PathValue) -> SittingTableResponse: ...
-        @overload
-        async def read(self, route: Literal["/api/commission/v1/waiting"], /, *, after: QueryValue = None) -> PagePendingCommissionTask: ...
         @overload
         async def read(self, route: Literal["/api/demonstration/v1/cases"], /) -> list[ProcedureExampleCasesResponse]: ...
         @overload
@@ -5631,7 +5656,7 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/intake/v1/calendars/{name}/years/{year}"], /, *, name: PathValue, year: PathValue) -> CalendarYearResponse: ...
         @overload
-        async def read(self, route: Literal["/api/intake/v1/counter-requests"], /) -> list[CounterRequestListItem]: ...
+        async def read(self, route: Literal["/api/intake/v1/current-work"], /, *, counts_only: QueryValue = None, after: QueryValue = None) -> list[WorkGroup]: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/drafts"], /) -> list[DraftApplicationListItem]: ...
         @overload
@@ -5709,6 +5734,8 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/notification/v1/calendars/{name}/preview"], /, *, name: PathValue, days_off: QueryValue = None, working_days: QueryValue = None) -> CalendarPreview: ...
         @overload
+        async def read(self, route: Literal["/api/notification/v1/current-work"], /, *, part: QueryValue = None, limit: QueryValue = None, cursor: QueryValue = None, counts_only: QueryValue = None, after: QueryValue = None) -> CurrentTasksPage: ...
+        @overload
         async def read(self, route: Literal["/api/notification/v1/expiring-benefits"], /, *, since: QueryValue, until: QueryValue) -> list[ExpiringBenefitCounts]: ...
         @overload
         async def read(self, route: Literal["/api/notification/v1/expiring-benefits/{provider}"], /, *, provider: PathValue, since: QueryValue, until: QueryValue, cursor: QueryValue = None, limit: QueryValue = None) -> PageExpiringBenefit: ...
@@ -5717,11 +5744,7 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/notification/v1/hand-overs"], /, *, cursor: QueryValue = None, limit: QueryValue = None, after: QueryValue = None) -> PageNoticeToHandOver: ...
         @overload
-        async def read(self, route: Literal["/api/notification/v1/hand-overs/count"], /, *, after: QueryValue = None) -> HandOverCount: ...
-        @overload
         async def read(self, route: Literal["/api/notification/v1/letters"], /, *, limit: QueryValue = None, cursor: QueryValue = None, after: QueryValue = None) -> PageCommissionMemberLetterResponse: ...
-        @overload
-        async def read(self, route: Literal["/api/notification/v1/queues/{role}"], /, *, role: PathValue, limit: QueryValue = None, cursor: QueryValue = None, application: QueryValue = None, after: QueryValue = None) -> PageWorkQueueTaskResponse: ...
         @overload
         async def read(self, route: Literal["/api/notification/v1/work"], /, *, part: QueryValue = None, limit: QueryValue = None, cursor: QueryValue = None, names: QueryValue = None, after: QueryValue = None) -> MyOpenTasksPage: ...
         @overload

@@ -1,6 +1,6 @@
 """The one table of the portal's sections: who has each, its tabs, and which pages belong to it. It reads only the token."""
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -18,11 +18,12 @@ OVERSEERS = ("head", "auditor")
 
 @dataclass(frozen=True)
 class Tab:
-    """Without `roles`, everybody who has the section has the tab."""
+    """Without `roles`, everybody who has the section has the tab. `feature` is what an act needs to fill it."""
 
     word: str
     href: str
     roles: Collection[str] = ()
+    feature: str = ""
 
 
 @dataclass(frozen=True)
@@ -35,6 +36,7 @@ class Section:
     pages: Collection[str]
     tabs: tuple[Tab, ...] = ()
     adopted: Collection[str] = ()
+    feature: str = ""
 
 
 SECTIONS = (
@@ -99,6 +101,7 @@ SECTIONS = (
         ("sittings", "letters"),
         (Tab("menu-sittings", "/sittings"), Tab("sitting-letters", "/letters", BODY_ROLES)),
         adopted=("calls",),
+        feature="sittings",
     ),
     Section(
         "payments",
@@ -117,14 +120,15 @@ SECTIONS = (
         ),
         (
             Tab("menu-recipients", "/payments/{provider}"),
-            Tab("menu-pay-lists", "/payments/{provider}?part=pay-lists"),
-            Tab("grants", "/grants"),
-            Tab("menu-expiring", "/expiring/{provider}"),
+            Tab("menu-pay-lists", "/payments/{provider}?part=pay-lists", feature="benefits"),
+            Tab("grants", "/grants", feature="grants"),
+            Tab("menu-expiring", "/expiring/{provider}", feature="benefits"),
             Tab("budgets", "/budgets/{provider}"),
             Tab("statement-link", "/payments/{provider}/statement", OVERSEERS),
             Tab("payment-review", "/payments/{provider}/review", OVERSEERS),
         ),
         adopted=("imports",),
+        feature="payments",
     ),
     Section(
         "overview",
@@ -186,9 +190,16 @@ def list_audiences(grants: Iterable[tuple[str, str | None]]) -> set[str]:
     return audiences
 
 
-def build_menu(audiences: set[str], path: str, part: str | None, places: Mapping[str, str]) -> Menu:
+def build_menu(
+    audiences: set[str], path: str, part: str | None, places: Mapping[str, str], lacks_feature: Callable[[str], bool]
+) -> Menu:
     """`places` fills the table's placeholders. A tab that needs a provider is left out if there is none."""
-    own = [section for section in SECTIONS if not audiences.isdisjoint(section.roles)]
+
+    def is_shown(entry: Section | Tab) -> bool:
+        has_role = not entry.roles or not audiences.isdisjoint(entry.roles)
+        return has_role and not (entry.feature and lacks_feature(entry.feature))
+
+    own = list(filter(is_shown, SECTIONS))
     page = path.split("/")[1]
     matches = [
         *(section for section in own if section.href == path),
@@ -199,7 +210,7 @@ def build_menu(audiences: set[str], path: str, part: str | None, places: Mapping
     hrefs = {
         tab.href.format_map(places): tab.word
         for tab in (current.tabs if current else ())
-        if (not tab.roles or not audiences.isdisjoint(tab.roles)) and ("provider" in places or "{" not in tab.href)
+        if is_shown(tab) and ("provider" in places or "{" not in tab.href)
     }
     # The head of one office is sent straight to its form.
     here = next(

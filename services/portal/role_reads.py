@@ -11,8 +11,6 @@ SITTING_PARTICIPANT_ROLES = ("member", "chair", "secretary")
 """The roles that have tasks at sittings."""
 PAYMENT_READER_ROLES = ("chancellery", "executor", "head", "auditor")
 SITTING_READER_ROLES = (*PAYMENT_READER_ROLES, *SITTING_PARTICIPANT_ROLES)
-CONFIRMING_ROLES = ("head", "chancellery")
-"""The roles that confirm a clerk's request to change an account."""
 
 
 async def fetch_if_role_allows(

@@ -201,6 +201,11 @@ class PortalRequestContext:
     def holds_role(self, role: str, office: str) -> bool:
         return any((g["role"], g.get("provider")) == (role, office) for g in self.token_claims.grants)
 
+    def lacks_feature(self, name: str) -> bool:
+        """True if the token says that no act of the user's offices has `sittings`, `payments`, `benefits` or `grants`."""
+        features = self.token_claims.features
+        return features is not None and name not in features
+
     @property
     def user_name(self) -> str:
         return self.read_encrypted_cookie("name")
@@ -255,7 +260,7 @@ class PortalRequestContext:
             places["provider"] = provider
         audiences = list_audiences((grant["role"], grant.get("provider")) for grant in self.token_claims.grants)
         path = start if request.url.path == "/" else request.url.path
-        return build_menu(audiences, path, request.query_params.get("part"), places)
+        return build_menu(audiences, path, request.query_params.get("part"), places, self.lacks_feature)
 
     def render_page(self, template: str, status: int = 200, /, **values: object) -> HTMLResponse:
         formatter = self.build_formatter()

@@ -158,8 +158,12 @@ def issue_token(
     counter_scope: CounterScope | None = None,
     agency: AgencyIdentity | None = None,
     portal: ActingPortal | None = None,
+    features: list[str] | None = None,
 ) -> str:
-    """Return a signed access token for the account, valid for `lifetime` from now (system time)."""
+    """Return a signed access token for the account, valid for `lifetime` from now (system time).
+
+    `features` are only for a client's menu, and grant nothing.
+    """
     now = datetime.now(UTC)
     claims = {
         "iss": _JWT_ISSUER,
@@ -174,6 +178,7 @@ def issue_token(
         **({"counter": counter_scope.model_dump(mode="json")} if counter_scope else {}),
         **({"agency": agency.model_dump(mode="json")} if agency else {}),
         **({"portal": portal.model_dump(mode="json")} if portal else {}),
+        **({} if features is None else {"features": features}),
     }
     return jwt.encode(claims, key, algorithm=_JWT_ALGORITHM, json_encoder=_Utf8JsonEncoder)
 

@@ -120,6 +120,7 @@ intake:
   GET /accounts/me: logged-in
   GET /accounts/me/security: logged-in
   GET /counter-requests: clerk* head*
+  GET /current-work: provider-officials*
   POST /accounts/me/contact: logged-in
   POST /accounts/me/password: logged-in
   POST /accounts/first-codes: clerk*
@@ -334,6 +335,7 @@ expertise:
 commission:
   GET /applications/{application}/papers: logged-in
   GET /waiting: body* head* agency* institute-head* applicant*
+  GET /current-work: officials* body*
 
   GET /bodies: provider-officials* body* overseers
   GET /bodies/{body}: provider-officials* body* overseers
@@ -390,6 +392,7 @@ commission:
   GET /sittings/{sitting}/ranking: sitting-readers
   POST /sittings/{sitting}/ranking: secretary
   GET /calls: payment-readers*
+  GET /grant-totals: payment-readers*
   GET /calls/{act}/{procedure}/{call}: payment-readers
   GET /calls/{act}/{procedure}/{call}/grants: payment-readers
   GET /calls/{act}/{procedure}/{call}/workbook: payment-readers
@@ -542,6 +545,7 @@ notification:
   GET /sms-reports: public no-example
   GET /queues/{role}: workers
   GET /work: workers
+  GET /current-work: workers
   GET /calendars/{name}/preview: operator
   GET /expiring-benefits: payment-readers* operator
   GET /expiring-benefits/{provider}: payment-readers

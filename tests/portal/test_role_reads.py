@@ -1,7 +1,6 @@
 """The portal skips a read only for the roles that the API would refuse."""
 
 from services.commission.access import SITTING_PARTICIPANT_ROLES, SITTING_VIEWER_ROLES
-from services.intake.identity.account.counter import ROLES_THAT_CONFIRM_CLERK_REQUESTS
 from services.portal import role_reads
 from shared.case.people.read_access import READER_ROLES_BY_CASE_PART, CasePart
 
@@ -10,4 +9,3 @@ def test_portal_names_the_same_roles_as_the_services() -> None:
     assert set(role_reads.SITTING_PARTICIPANT_ROLES) == set(SITTING_PARTICIPANT_ROLES)
     assert set(role_reads.SITTING_READER_ROLES) == set(SITTING_VIEWER_ROLES)
     assert set(role_reads.PAYMENT_READER_ROLES) == set(READER_ROLES_BY_CASE_PART[CasePart.PAYMENTS])
-    assert set(role_reads.CONFIRMING_ROLES) == set(ROLES_THAT_CONFIRM_CLERK_REQUESTS)

@@ -5,6 +5,7 @@ from services.commission.payments.contract import api as contract_api
 from services.commission.payments.contract.projections import CONTRACT_TASKS_PROJECTION
 from services.commission.payments.demand import handlers as demand_handlers
 from services.commission.payments.grants import api as grants_api
+from services.commission.payments.grants import totals_api as grant_totals_api
 from services.commission.payments.grants.projections import CALL_APPLICATIONS_PROJECTION
 from services.commission.payments.journal import api as journal_api
 from services.commission.payments.journal import benefit_report_api
@@ -36,6 +37,7 @@ AREA = Area(
         contract_api.router,
         demand_handlers.router,
         grants_api.router,
+        grant_totals_api.router,
         oversight_api.router,
         journal_api.router,
         benefit_report_api.router,

@@ -1,6 +1,4 @@
-"""The HTTP route that lists the caller's pending tasks: upcoming sittings, votes, and protocols and contracts to
-sign.
-"""
+"""The routes that list what waits for the caller: sittings, votes, signatures, payments, confirmations and reviews."""
 
 from collections.abc import Iterable
 from typing import Annotated
@@ -20,16 +18,20 @@ from services.commission.sitting.access import load_sittings
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.projections import SittingSummary, query_sittings_by_id
 from services.commission.sitting.tasks import SittingTask, iter_tasks_during_meeting, iter_tasks_outside_meeting
-from services.commission.waiting.schemas import PendingCommissionTask, build_task_response
-from shared.identity.roles import Role
+from services.commission.waiting.money import load_money_work
+from services.commission.waiting.reviews import load_review_work
+from services.commission.waiting.schemas import CurrentCommissionWork, PendingCommissionTask, build_task_response
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Page
 from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
+from shared.texts.languages import Language
 from shared.web.access import allow_roles
-from shared.web.command_request import begin_unit_of_work_for_reading
+from shared.web.command_request import begin_unit_of_work_for_reading, identify_caller
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
+from shared.web.work_groups import CountsOnly, disclose_work_groups
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["queues"])
 
@@ -61,13 +63,43 @@ async def list_my_tasks(
         )
         for party, e in await query_unsigned_contracts(work.store, caller)
     ]
-    at_sittings = await _list_tasks_at_sittings(work, caller)
+    tasks += await _describe_tasks_at_sittings(work, caller, language)
+    return Page(items=sorted(tasks, key=lambda w: (w.due is None, w.due)))
+
+
+@router.get(
+    "/current-work",
+    summary="My tasks at sittings, and the payments, confirmations and reviews that I can do now",
+    dependencies=[Depends(ReadYourWrites("docket"))],
+)
+async def list_current_work(
+    request: Request,
+    caller: Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES, Role.MEMBER, Role.CHAIR))],
+    language: RequestLanguage,
+    counts_only: CountsOnly = False,
+) -> CurrentCommissionWork:
+    """Contracts to sign are steps, which the notification service lists. `counts_only` affects only `groups`."""
+    work = await begin_unit_of_work_for_reading(request, caller)
+    groups = [
+        *await load_money_work(work, identify_caller(request, caller), language),
+        *await load_review_work(work, caller),
+    ]
+    return CurrentCommissionWork(
+        sitting_tasks=await _describe_tasks_at_sittings(work, caller, language),
+        groups=await disclose_work_groups(request, caller, groups, counts_only=counts_only),
+    )
+
+
+async def _describe_tasks_at_sittings(
+    work: UnitOfWork, caller: Caller, language: Language
+) -> list[PendingCommissionTask]:
+    at_sittings, tasks = await _list_tasks_at_sittings(work, caller), []
     applications = {application for _, task in at_sittings for application in task.applications}
     cases = await query_cases_on_agenda(work.store, applications) if applications else []
     for sitting, task in at_sittings:
         if entries := [e for e in cases if e.sitting == sitting.sitting and e.application in task.applications]:
             tasks.append(build_task_response(task, entries, work.now, language, sitting))
-    return Page(items=sorted(tasks, key=lambda w: (w.due is None, w.due)))
+    return tasks
 
 
 async def _list_tasks_at_sittings(work: UnitOfWork, caller: Caller) -> list[tuple[SittingSummary, SittingTask]]:

@@ -14,6 +14,7 @@ from shared.texts.commands import get_command_text
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.codes import RoleCode
+from shared.web.work_groups import WorkGroup
 
 
 class Procedure(BaseModel):
@@ -51,6 +52,13 @@ class PendingCommissionTask(BaseModel):
     sitting: UUID | None
     place: str | None = Field(description="Of the sitting", examples=["3-кабинет"])
     href: str = Field(description="Address of the sitting or the contract")
+
+
+class CurrentCommissionWork(BaseModel):
+    """The caller's tasks at sittings, and their work on money and reviews."""
+
+    sitting_tasks: list[PendingCommissionTask]
+    groups: list[WorkGroup]
 
 
 def build_task_response(

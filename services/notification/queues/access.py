@@ -32,7 +32,7 @@ def build_work_queue_filter(
     party_keys: Sequence[str],
     roles: Sequence[Role] = ROLES_WITH_WORK_QUEUE,
     *,
-    include_sittings: bool = True,
+    at_sitting: Sequence[bool] = (False, True),
 ) -> WorkQueueFilter:
     """Return the filter that selects an official's tasks in these roles.
 
@@ -45,7 +45,7 @@ def build_work_queue_filter(
     return WorkQueueFilter(
         lanes,
         [office for office, role in office_roles if role == load_escalation_rules().to],
-        include_sittings,
+        at_sitting,
         party_keys,
     )
 

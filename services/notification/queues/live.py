@@ -16,7 +16,7 @@ from services.notification.queues.access import (
     ROLES_WITH_WORK_QUEUE,
     build_work_queue_filter,
 )
-from services.notification.queues.my_work import END_OF_TIME, load_open_tasks_page
+from services.notification.queues.my_work import END_OF_TIME, build_tasks_page, fetch_task_list
 from services.notification.queues.schemas import MyOpenTasksPage
 from services.notification.queues.versions import (
     QueueVersion,
@@ -80,7 +80,8 @@ class WorkQueueWatcher:
             current = WebSocketVersionMessage(latest=format_queue_version(version)).model_dump_json()
         else:  # Also before a heartbeat, because the page holds names and policies that the version does not cover.
             work, language = await self.queues.node.begin_unit_of_work(), self.hello.language or self.caller.language
-            current = (await load_open_tasks_page(work, self.caller, language)).model_dump_json()
+            page = await build_tasks_page(work, await fetch_task_list(work, self.caller), language)
+            current = page.model_dump_json()
         previous, self._last_sent = self._last_sent, current
         return None if current == previous else current
 

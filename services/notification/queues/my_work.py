@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 from datetime import datetime
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from pydantic import AwareDatetime
 
@@ -32,6 +32,7 @@ from shared.case.people.parties import load_ids_that_make_official_a_party
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.postgres.pool import DbConnection
+from shared.kernel.store.event_store import EventRow
 from shared.pagination import decode_cursor
 from shared.texts.languages import Language
 
@@ -40,16 +41,23 @@ FIRST_PAGE_SIZE = 50
 END_OF_TIME = datetime.max.replace(tzinfo=FAR_FUTURE_DEADLINE.tzinfo)
 
 
-async def load_open_tasks_page(
+class TaskList(NamedTuple):
+    """One page of rows, and the counts of the whole queue."""
+
+    rows: list[EventRow]
+    next: str | None
+    counts: OpenTaskCountsResponse
+    own: OwnTaskCounts
+
+
+async def fetch_task_list(
     work: UnitOfWork,
     caller: Caller,
-    language: Language,
     part: TaskListFilter = "all",
     cursor: str | None = None,
     limit: int = FIRST_PAGE_SIZE,
-    *,
-    with_names: bool = False,
-) -> MyOpenTasksPage:
+    open_by: datetime = FAR_FUTURE_DEADLINE,
+) -> TaskList:
     """Return one page of the caller's open tasks. Raise InvalidPaginationCursor for an invalid cursor.
 
     Tasks that are done at sittings are excluded, because the commission service lists them.
@@ -57,8 +65,9 @@ async def load_open_tasks_page(
     now, day_ends = work.now, end_of_day(work.now)
     colleagues = await fetch_absent_officials_covered_by_deputy(work.store, caller.account, now)
     party_keys = await load_ids_that_make_official_a_party(work, caller.account)
-    scope = build_work_queue_filter(caller.account, caller.grants, colleagues, party_keys, include_sittings=False)
-    deputy_scope = build_deputy_task_filter(caller.grants, colleagues, party_keys)
+    scope = build_work_queue_filter(caller.account, caller.grants, colleagues, party_keys, at_sitting=(False,))
+    scope = replace(scope, open_by=open_by)
+    deputy_scope = replace(build_deputy_task_filter(caller.grants, colleagues, party_keys), open_by=open_by)
     requested_scope = deputy_scope if part == "colleagues" else scope
     after = decode_cursor(cursor, tuple[AwareDatetime, str, str, str]) if cursor else None
     first = (now, "", "", "") if part == "today" else FIRST_PAGE_KEY
@@ -71,14 +80,21 @@ async def load_open_tasks_page(
         counts, own = await _count_all_and_own_tasks(connection, scope, now, day_ends)
         colleagues_count = (await count_tasks(connection, deputy_scope, now, day_ends)).total if colleagues else 0
         rows = await fetch_open_tasks(connection, requested_scope, after or first, until, now, limit + 1, deadline)
-    return MyOpenTasksPage(
-        items=await build_task_responses(work, rows[:limit], language, with_names=with_names),
+    return TaskList(
+        rows=rows[:limit],
         next=build_next_page_cursor(rows[limit - 1]) if len(rows) > limit else None,
         counts=OpenTaskCountsResponse(
             all=counts.total, overdue=counts.overdue, late=counts.late, today=counts.today, colleagues=colleagues_count
         ),
         own=own,
     )
+
+
+async def build_tasks_page(
+    work: UnitOfWork, tasks: TaskList, language: Language, *, with_names: bool = False
+) -> MyOpenTasksPage:
+    items = await build_task_responses(work, tasks.rows, language, with_names=with_names)
+    return MyOpenTasksPage(items=items, next=tasks.next, counts=tasks.counts, own=tasks.own)
 
 
 async def _count_all_and_own_tasks(

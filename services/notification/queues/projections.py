@@ -10,6 +10,7 @@ The deadline columns:
   waits for the recipient's account.
 - `first`: the earliest deadline of any outcome of the step. The queues are sorted by it.
 - `earliest`: the earliest deadline of the step or of another running time limit of the case.
+- `opens_at`: before this time, the official can do nothing about the task.
 - `untold`: the next deadline that has not been escalated, of the step or of another running time limit of the case.
 """
 
@@ -22,7 +23,7 @@ from uuid import UUID
 from pydantic_core import to_json
 
 from services.notification.cabinet.projections import get_calendar_and_display_names_version
-from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID, build_task_read_model_rows
+from services.notification.queues.tasks import FAR_FUTURE_DEADLINE, UNASSIGNED_ACCOUNT_ID, build_task_read_model_rows
 from shared.case.people.parties import find_successors_that_inherit_parties
 from shared.case.projections import is_case_event, load_projection_context
 from shared.case.routine_events import is_pay_list_confirmation
@@ -47,6 +48,7 @@ create table {table}(
   due timestamptz,
   first timestamptz not null,
   earliest timestamptz not null,
+  opens_at timestamptz not null,
   untold timestamptz,
   escalated boolean not null,
   reminded boolean not null default false,
@@ -59,6 +61,7 @@ create table {table}(
   person uuid,
   applicant text, -- apart from `shown`, because reading it is logged
   address text, -- the same, for a home visit
+  ground_facts json, -- from which the grounds of refusal are calculated
   shown json not null,
   digest bigint not null, -- of what a queue shows of the task
   primary key (subject, step, part)
@@ -101,7 +104,7 @@ DeadlineColumn = Literal["first", "earliest"]
 IS_ESCALATED_BY_NOW_SQL = IS_ESCALATED_BY_SQL_TEMPLATE.format(now="(select $13::timestamptz)")
 TASK_PAGE_FILTER_SQL = (
     "(first, subject, step, part) > ((select $8::timestamptz), (select $9::text), (select $10::text), (select $11::text))"
-    " and {deadline} < (select $12::timestamptz)"
+    " and {deadline} < (select $12::timestamptz) and opens_at <= (select $14::timestamptz)"
 )
 SELECT_TASKS_SQL_TEMPLATE = "select * from {} visible {} limit (select $5::int)".format(
     VISIBLE_TASKS_SQL_TEMPLATE.format(
@@ -112,14 +115,15 @@ SELECT_TASKS_SQL_TEMPLATE = "select * from {} visible {} limit (select $5::int)"
     ),
     ORDER_BY_URGENCY_SQL,
 )
-WITH_CHOSEN_CASES_SQL = "with chosen as (select * from views.queue where subject = any((select $14::text[])::text[]))"
+WITH_CHOSEN_CASES_SQL = "with chosen as (select * from views.queue where subject = any((select $15::text[])::text[]))"
 NOW_SQL = "(select $8::timestamptz)"
+IS_OPEN_SQL = "opens_at <= (select $10::timestamptz)"
 COUNT_ALL_SQL, COUNT_OVERDUE_SQL, COUNT_LATE_SQL, COUNT_DUE_TODAY_SQL = (
     "(select count(*) from (select from {} visible limit (select $5::int)) counted)".format(
         VISIBLE_TASKS_SQL_TEMPLATE.format(
             tasks="views.queue",
-            own=tab,
-            escalated=f"{tab} and {IS_ESCALATED_BY_SQL_TEMPLATE.format(now=NOW_SQL)}",
+            own=f"{tab} and {IS_OPEN_SQL}",
+            escalated=f"{tab} and {IS_OPEN_SQL} and {IS_ESCALATED_BY_SQL_TEMPLATE.format(now=NOW_SQL)}",
             order=f"order by {indexed_column}",
         )
     )
@@ -223,7 +227,7 @@ WORK_QUEUE_PROJECTION = Projection(
     load_projection_context,
     build_task_read_model_rows,
     person_column="person",
-    fold_version=19,
+    fold_version=20,
     inputs_version=get_calendar_and_display_names_version,
     find_dependents=find_successors_that_inherit_parties,
     ignores=is_pay_list_confirmation,
@@ -245,20 +249,20 @@ class OfficeRoleTaskSelector(NamedTuple):
 class WorkQueueFilter:
     """Selects the tasks in one official's work queue.
 
-    `escalation_providers` are the service providers whose escalated tasks the official also sees. `include_sittings`
-    includes tasks that are done at commission sittings. `party_keys` identifies the official, so that cases to which
-    they are a party are hidden.
+    `escalation_providers` are the service providers whose escalated tasks the official also sees. `at_sitting`
+    says whether the tasks may be done at commission sittings. `party_keys` identifies the official, so that cases to
+    which they are a party are hidden. `open_by` leaves out the tasks that cannot be done yet at that time.
     """
 
     lanes: Sequence[OfficeRoleTaskSelector]
     escalation_providers: Sequence[str]
-    include_sittings: bool = True
+    at_sitting: Sequence[bool] = (False, True)
     party_keys: Sequence[str] = ()
+    open_by: datetime = FAR_FUTURE_DEADLINE
 
     def build_sql_query_args(self, limit: int) -> tuple[object, ...]:
         """Return the first seven parameters of a query that is built from VISIBLE_TASKS_SQL_TEMPLATE."""
-        at_sitting = [False, True] if self.include_sittings else [False]
-        return *_split_into_columns(self.lanes), at_sitting, limit, self.escalation_providers, self.party_keys
+        return *_split_into_columns(self.lanes), self.at_sitting, limit, self.escalation_providers, self.party_keys
 
 
 def _split_into_columns(lanes: Collection[OfficeRoleTaskSelector]) -> tuple[list[str], list[Role], list[UUID]]:
@@ -292,7 +296,7 @@ async def fetch_open_tasks(
 
     With `applications`, return only the tasks of those cases.
     """
-    arguments = [*scope.build_sql_query_args(limit), *after, until, now]
+    arguments = [*scope.build_sql_query_args(limit), *after, until, now, scope.open_by]
     sql = SELECT_TASKS_SQL_TEMPLATE.format(deadline=deadline, tasks="chosen" if applications else "views.queue")
     if applications:
         sql = f"{WITH_CHOSEN_CASES_SQL} {sql}"
@@ -304,7 +308,8 @@ async def count_tasks(
     connection: DbPoolOrConnection, scope: WorkQueueFilter, now: datetime, day_ends: datetime
 ) -> TaskCounts:
     """Count all tasks, and those that are overdue, late or due later today. Each count stops at MAX_TASKS_TO_COUNT."""
-    [row] = await connection.fetch(COUNT_TASKS_SQL, *scope.build_sql_query_args(MAX_TASKS_TO_COUNT), now, day_ends)
+    arguments = scope.build_sql_query_args(MAX_TASKS_TO_COUNT)
+    [row] = await connection.fetch(COUNT_TASKS_SQL, *arguments, now, day_ends, scope.open_by)
     return TaskCounts(*row)
 
 

@@ -34,6 +34,7 @@ from services.notification.deadline.reminders import (
     was_deadline_reminder_sent,
 )
 from services.notification.deadline.rules import load_escalation_rules
+from services.notification.queues.grounds import collect_ground_facts
 from services.notification.queues.obligations import iter_obligation_tasks
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.answers import is_household_unknown, is_past_last_decision
@@ -78,6 +79,7 @@ from shared.texts.texts import load_display_names
 
 COMMISSION_SITTING_ROLES = {Role.SECRETARY, Role.MEMBER, Role.CHAIR}
 FAR_FUTURE_DEADLINE = datetime(9999, 1, 1, tzinfo=UTC)
+ALWAYS_OPEN = datetime(1970, 1, 1, tzinfo=UTC)
 UNASSIGNED_ACCOUNT_ID = UUID(int=0)
 TASK_ASSIGNMENT_EVENT_TYPES = (ExecutorAssigned, ExpertsNamed)
 """The events that assign a task to a specific person."""
@@ -139,6 +141,8 @@ def _build_task_row(
         "due": get_time_when_step_becomes_overdue(case, opened, part or None),
         "first": first,
         "earliest": min([first, *(other.due for other in other_limits)]),
+        "opens_at": _find_opening_time(opened),
+        "ground_facts": collect_ground_facts(case, role, opened.step.kind),
         **_build_escalation_columns(case, opened, recorded, other_limits),
         "reminded": bool(limit and was_deadline_reminder_sent(case, opened.action.code, limit.at)),
         "remind_at": get_step_reminder_time(case, opened),
@@ -149,10 +153,17 @@ def _build_task_row(
     }
 
 
+def _find_opening_time(opened: OpenStep) -> datetime:
+    """A step cannot be done before its time limit starts, which can be later than its prerequisites."""
+    since = opened.since
+    return since if since and all(event.at < since for event in opened.dependencies) else ALWAYS_OPEN
+
+
 def _build_task_columns_from_case(case: Case) -> dict[str, object]:
     return {
         "subject": case.subject,
         "provider": case.registered.provider,
+        "opens_at": ALWAYS_OPEN,
         "applicant": case.corrected_fields.get("applicant.name", case.registered.applicant.name.text),
     }
 
@@ -356,6 +367,8 @@ def _iter_obligation_task_rows(case: Case, recorded: Mapping[UUID, datetime]) ->
         came = _get_latest_event_recording_time(recorded, review.events)
         row = _build_undated_task_row(case, task.code, task.role, case.registered.provider, came, shown)
         dates = dict.fromkeys(("due", "first", "earliest"), task.due) if task.due else {}
+        if review.awaits_report and task.due:  # Until then it is the recipient's turn.
+            dates["opens_at"] = task.due
         yield {**row, **dates, "part": review.id, "remind_at": find_reminder_time(review)}
 
 

@@ -1,4 +1,4 @@
-"""The benefits that need a review: their list, their number for the start pages, and a case's causes."""
+"""The benefits that need a review: their list, their number for the overview, and a case's causes."""
 
 import asyncio
 from uuid import UUID

@@ -21,10 +21,14 @@ RELOAD_SECONDS = 2
 
 
 async def providers_page(visit: PortalRequestContext) -> Response:
-    """Open the payments of the user's provider, or list the providers if there are several."""
+    """Open the payments of the user's provider, or list the providers if there are several.
+
+    An office that pays only grants starts at their table.
+    """
     payers = await visit.api.read("/api/commission/v1/payments", readable="true")
     if len(payers) == 1:
-        return visit.redirect(f"/payments/{payers[0]['provider']}")
+        pays_only_grants = visit.lacks_feature("benefits") and not visit.lacks_feature("grants")
+        return visit.redirect("/grants" if pays_only_grants else f"/payments/{payers[0]['provider']}")
     return visit.render_page("payments/providers.html", payers=payers)
 
 

@@ -304,9 +304,9 @@ threshold-line: {kk: "Өту шегі – {0} балл. Төмендегілер
 close-the-ranking: {kk: "Қорытынды шығару", ru: "Подвести итоги", en: "Close the ranking"}
 check-the-ranking: {kk: "Қорытындыны тексеріңіз", ru: "Проверьте итоги", en: "Check the result"}
 check-the-ranking-how:
-  kk: Әр өтініш бойынша шешім жазылады, мүшелер балын енді өзгерте алмайды. Хаттама күшіне енгенше қатені сіз түзете аласыз.
-  ru: По каждому заявлению будет записано решение, и члены комиссии больше не смогут менять баллы. Ошибку можете исправить вы, пока протокол не вступил в силу.
-  en: Every application gets its decision, and the members can no longer change their points. You can correct a mistake until the protocol is final.
+  kk: Әр өтініш бойынша шешім жазылады, мүшелер балын енді өзгерте алмайды. Хаттамаға қол қою қажет болса, ол бірден ресімделеді. Хаттама күшіне енгенше қатені сіз түзете аласыз.
+  ru: По каждому заявлению будет записано решение, и члены комиссии больше не смогут менять баллы. Если протокол нужно подписывать, он будет оформлен сразу. Ошибку можете исправить вы, пока протокол не вступил в силу.
+  en: Every application gets its decision, and the members can no longer change their points. A protocol that needs signatures is drawn up at once. You can correct a mistake until the protocol is final.
 who-abstains-from-scoring:
   kk: Бұл мүшелер бағаламаған өтініштер бойынша қалыс қалатынын растаңыз
   ru: Подтвердите, что эти члены комиссии воздерживаются по заявлениям, которые не оценили

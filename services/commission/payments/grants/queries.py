@@ -87,17 +87,24 @@ async def fetch_call_rows(
 
 
 async def list_orders_to_pay(work: UnitOfWork, call: LatestCallDefinition) -> list[OrderToPay]:
-    """Return the orders without an outcome, as they are now.
-
-    A contract with an unconfirmed entry is left out, because that may be its payment or a new account. So is an order
-    that a treasury has taken, because it pays that order itself.
-    """
+    """A contract with an unconfirmed entry is left out, because that may be its payment or a new account."""
     rows = await work.store.pool.fetch(PAGE_SQL, *call.key, ["to-pay"], "", None)
     unconfirmed = await _find_cases_with_unconfirmed_entry(work, call)
     applications = [one for row in rows if (one := UUID(row["subject"])) not in unconfirmed]
+    return await select_orders_to_pay(work, await load_money_of_listed_contracts(work, applications))
+
+
+async def select_orders_to_pay(work: UnitOfWork, contracts: Sequence[ContractMoney]) -> list[OrderToPay]:
+    """Return the orders without an outcome, except those that a treasury has taken and so pays itself."""
+    if not contracts:
+        return []
+    applications = [money.case.application for money in contracts]
+    await work.prefetch_events(
+        (), (TakenOrder.create_id(one.case.application, number) for one in contracts for number in one.balance.orders)
+    )
     fetched_at = {row[0]: row[1] for row in await work.store.pool.fetch(LAST_READINGS_SQL, applications)}
     orders = []
-    for money in await load_money_of_listed_contracts(work, applications):
+    for money in contracts:
         application, fetched = money.case.application, fetched_at.get(money.case.application)
         for state in money.balance.orders.values():
             taken = await work.find_aggregate(TakenOrder, TakenOrder.create_id(application, state.order.number))

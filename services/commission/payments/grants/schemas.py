@@ -4,7 +4,7 @@ from datetime import date
 from typing import Literal
 from uuid import UUID
 
-from pydantic import BaseModel, Field
+from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.case.obligations.reviews import ReviewState
 from shared.contracts.payment_orders import ContractTask
@@ -54,6 +54,16 @@ class GrantStageTotal(BaseModel):
     title: str
     count: int
     sum: str = Field(description="The debts at the stage `owed`, and the contracts' sums at any other")
+
+
+class CallGrantTotals(BaseModel):
+    """A call's grants by stage."""
+
+    key: str = Field(description="As `act/procedure/call`")
+    provider: str
+    title: str
+    closes: AwareDatetime
+    totals: list[GrantStageTotal]
 
 
 class CallGrantsResponse(BaseModel):

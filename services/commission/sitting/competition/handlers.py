@@ -13,6 +13,7 @@ from services.commission.sitting.access import (
     load_sitting_as_secretary,
     require_still_voting_member,
 )
+from services.commission.sitting.commands import DraftSittingProtocol
 from services.commission.sitting.competition.commands import (
     AddPrescribedPoints,
     CloseRanking,
@@ -30,6 +31,7 @@ from services.commission.sitting.conclusions import get_latest_expert_conclusion
 from services.commission.sitting.conflicts import find_conflicts_of_interest, recuse_members_with_conflict_of_interest
 from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
 from services.commission.sitting.grounds import does_commission_make_final_decision
+from services.commission.sitting.hearings.rules import is_protocol_final_once_drafted
 from services.commission.sitting.model import competition_refusals as refusals
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.refusals import (
@@ -39,6 +41,7 @@ from services.commission.sitting.model.refusals import (
     SittingDidNotTakePlace,
 )
 from services.commission.sitting.model.state import AgendaItem
+from services.commission.sitting.protocol.handlers import draft_protocol
 from services.commission.sitting.withdrawal import take_case_off_agenda
 from shared.case.answers import create_case_calculator
 from shared.case.case import Case
@@ -183,6 +186,9 @@ async def close_ranking(
         for kind in ("sit", "decide"):
             case.validate_step_completion_time(at, work.now, case.get_current_step(kind).code)
     await _rank_agenda_items_and_save(work, issuer, contest, sitting, items, at)
+    ranked = (contest.entries[item.application].case for item in items)
+    if command.draft_protocol and not any(map(is_protocol_final_once_drafted, ranked)):
+        await draft_protocol(work, acting, sitting_id, DraftSittingProtocol(at=command.at), issuer)
     return str(sitting_id)
 
 

@@ -62,7 +62,10 @@ async def get_my_account_security(
 
 @router.get("/counter-requests", summary="List colleagues' requests that wait for the caller's confirmation")
 async def list_counter_requests(request: Request, caller: ConfirmingOfficialCaller) -> list[CounterRequestListItem]:
-    work = await begin_unit_of_work_for_reading(request, caller)
+    return await list_requests_of_colleagues(await begin_unit_of_work_for_reading(request, caller), caller)
+
+
+async def list_requests_of_colleagues(work: UnitOfWork, caller: Caller) -> list[CounterRequestListItem]:
     waiting = [asked for _, asked in await counter.list_open_requests_to_change_accounts(work, caller)]
     numbers = (
         await find_application_numbers(work.store, {str(asked.application) for asked in waiting}) if waiting else {}

@@ -20,6 +20,7 @@ from services.intake.identity.account.attempt_limiter import (
 from services.intake.identity.account.commands import LogIn, RefreshAccessToken
 from services.intake.identity.account.devices import LoginDevice, parse_user_agent
 from services.intake.identity.account.domain import Account
+from services.intake.identity.account.office_features import list_office_features
 from services.intake.identity.account.refusals import LoginFailed, LoginSessionNoLongerValid
 from services.intake.identity.account.schemas import SessionTokensResponse
 from services.intake.identity.account.strong_login import codes, tickets
@@ -98,7 +99,7 @@ class Authenticator:
         await write_security_entry(
             pool, SecurityEntryKind.LOGIN, actor=account.account, subject=account.account, way=way, session=session
         )
-        tokens = self._issue_tokens(account, session, 0)
+        tokens = await self._issue_tokens(work, account, session, 0)
         if way is not LoginWay.CERTIFICATE:  # a login by certificate is never blocked, so it needs no device token
             tokens.device = known_devices.add_account_to_device_token(self.secret, account, device_token)
         return tokens
@@ -122,9 +123,11 @@ class Authenticator:
             await sessions.revoke_sessions(pool, account.account, None, LoginWay.PASSWORD)
             raise LoginSessionNoLongerValid
         await sessions.renew_session(pool, account, session, renewal_count)
-        return self._issue_tokens(account, session, renewal_count + 1)
+        return await self._issue_tokens(work, account, session, renewal_count + 1)
 
-    def _issue_tokens(self, account: Account, session: UUID, renewal_count: int) -> SessionTokensResponse:
+    async def _issue_tokens(
+        self, work: UnitOfWork, account: Account, session: UUID, renewal_count: int
+    ) -> SessionTokensResponse:
         expires_at = datetime.now(UTC) + self.token_lifetime
         token = issue_token(
             self.key,
@@ -136,6 +139,7 @@ class Authenticator:
             account_version=account.version,
             holder=account.holder,
             counter_scope=account.counter_scope,
+            features=await list_office_features(work.store, account.access_token_grants),
         )
         renewal = sessions.sign_refresh_token(self.key, session, renewal_count)
         return SessionTokensResponse(token=token, expires_at=expires_at, account=account.account, renewal=renewal)

@@ -9,7 +9,6 @@ from starlette.responses import Response
 from services.portal import session
 from services.portal.api_client import MAX_ITEMS_PER_PAGE, ApiError, none_if_unavailable
 from services.portal.api_types import NoticeDeliveryResponse, NoticeToHandOver, PageNoticeToHandOver
-from services.portal.outages import none_if_refused_or_down
 from services.portal.visit import FILE_RESPONSE_HEADERS, GET_AND_POST, PageRoute, PortalRequestContext
 from shared.documents.packets import join_pdfs
 
@@ -133,13 +132,6 @@ async def download_paper_of_notice(visit: PortalRequestContext) -> Response:
     deliveries = await fetch_deliveries(visit, application, None)
     url = next((one["paper"] for one in deliveries if one["id"] == str(notice)), None)
     return await visit.proxy_file_download(url) if url else visit.redirect(f"/cases/{application}", part="papers")
-
-
-async def count_notices_to_hand_over(visit: PortalRequestContext) -> int:
-    if not visit.handles_cases:
-        return 0
-    found = await none_if_refused_or_down(visit.api.read("/api/notification/v1/hand-overs/count", after=visit.after))
-    return found["count"] if found else 0
 
 
 async def fetch_deliveries(

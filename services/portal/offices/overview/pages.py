@@ -14,18 +14,17 @@ from urllib.parse import urlencode
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH
-from services.portal.api_types import PayerTotalsResponse, RegisterReportResponse
-from services.portal.formatting import DEFAULT_TIME_ZONE, PageFormatter
-from services.portal.offices.imports.waiting import fetch_waiting_imports
+from services.portal.api_types import CallGrantTotals, RegisterReportResponse
+from services.portal.current_work import QUEUE_TABS, fetch_current_work
+from services.portal.formatting import DEFAULT_TIME_ZONE
 from services.portal.offices.new_year.checklist import fetch_checklist_in_season
 from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
 from services.portal.offices.overview.benefits import BENEFIT_FIGURES, add_benefit_sheet, fetch_benefit_sums
 from services.portal.offices.overview.chart import CASE_OUTCOMES_IN_CHART, build_chart
 from services.portal.offices.overview.periods import Period, list_preset_periods, parse_period
-from services.portal.outages import none_if_refused_or_down, none_if_service_down
+from services.portal.outages import none_if_refused_or_down
 from services.portal.payments.benefit_reviews import count_benefit_reviews
 from services.portal.regulations.diagrams.load import fetch_public_service_workload
-from services.portal.role_reads import CONFIRMING_ROLES, SITTING_PARTICIPANT_ROLES, fetch_if_role_allows
 from services.portal.visit import FILE_RESPONSE_HEADERS, PageRoute, PortalRequestContext
 
 REPORT_FILTER_NAMES = ("from", "to", "by", "provider")
@@ -38,7 +37,6 @@ class OwnWork(TypedDict):
     late: int
     escalated: int
     today: int
-    confirmations: int
 
 
 async def overview_page(visit: PortalRequestContext) -> Response:
@@ -87,15 +85,15 @@ async def overview_page(visit: PortalRequestContext) -> Response:
 async def _fetch_urgent_work_and_budgets(
     visit: PortalRequestContext, scope: Mapping[str, str], today: date, running: RegisterReportResponse
 ) -> dict[str, object]:
-    unanswered, complaints, payers, own_work, reviews, switched_off = await asyncio.gather(
+    unanswered, complaints, payers, own_work, reviews, switched_off, calls = await asyncio.gather(
         visit.api.read("/api/intake/v1/register/counts", **scope, unanswered="true"),
         visit.api.read("/api/intake/v1/register/complaints/overdue", **scope),
         none_if_refused_or_down(visit.api.read("/api/commission/v1/payments")),
         _count_users_own_tasks(visit),
         count_benefit_reviews(visit),
         fetch_recently_switched_off_policies(visit),
+        _fetch_grant_totals(visit, scope),
     )
-    _add_payments_to_confirm(visit, own_work, payers or [])
     budget_holders = [p["provider"] for p in payers or () if p["provider"] == scope.get("provider", p["provider"])]
     grant_budgets, checklist, budgets = await asyncio.gather(
         _fetch_grant_budgets(visit, scope),
@@ -107,17 +105,24 @@ async def _fetch_urgent_work_and_budgets(
         "overdue_complaints": complaints["count"],
         "own_work": own_work,
         "reviews": reviews,
+        "calls": calls,
         "budgets": [*filter(None, budgets), *grant_budgets],
         "switched_off": switched_off,
         "checklist": checklist,
     }
 
 
-def _add_payments_to_confirm(
-    visit: PortalRequestContext, own_work: OwnWork | None, payers: list[PayerTotalsResponse]
-) -> None:
-    if own_work and ("head" in visit.roles or "executor" in visit.roles):
-        own_work["confirmations"] += sum(payer["unconfirmed"] for payer in payers)
+async def _fetch_grant_totals(visit: PortalRequestContext, scope: Mapping[str, str]) -> list[CallGrantTotals]:
+    """Return the latest call that has grants, and the earlier ones whose grants are not all closed."""
+    if visit.lacks_feature("grants"):
+        return []
+    found = await none_if_refused_or_down(visit.api.read("/api/commission/v1/grant-totals")) or []
+    calls = [call for call in found if call["provider"] == scope.get("provider", call["provider"])]
+    return [
+        call
+        for call in calls
+        if call is calls[0] or any(total["count"] for total in call["totals"] if total["stage"] != "closed")
+    ]
 
 
 def _choose_period(query: Mapping[str, str], today: date) -> tuple[Period, bool]:
@@ -134,28 +139,18 @@ def _build_filtered_case_list_url(*filters: Mapping[str, str], **more_filters: s
 
 
 async def _count_users_own_tasks(visit: PortalRequestContext) -> OwnWork | None:
-    """Count the user's open tasks, tasks due today and requests to confirm. Return None if the user has no work queue."""
+    """Return None if the user has no work queue."""
     if not visit.has_work_queue:
         return None
-    queue, waiting, requests, imports = await asyncio.gather(
-        none_if_refused_or_down(visit.api.read("/api/notification/v1/work", limit=1)),
-        none_if_service_down(
-            fetch_if_role_allows(visit, SITTING_PARTICIPANT_ROLES, visit.api.read("/api/commission/v1/waiting"))
-        ),
-        none_if_service_down(
-            fetch_if_role_allows(visit, CONFIRMING_ROLES, visit.api.read("/api/intake/v1/counter-requests"))
-        ),
-        fetch_waiting_imports(visit),
-    )
-    at_sittings = [task for task in (waiting["items"] if waiting else ()) if task["sitting"]]
-    formatter = PageFormatter(visit.language, visit.api.now, {})
-    urgencies = [formatter.get_deadline_urgency(task["due"]) for task in at_sittings]
+    work = await fetch_current_work(visit)
+    if (queue := work.queue) is None:
+        return {"tasks": None, "late": 0, "escalated": 0, "today": 0}
+    own = queue["own"]
     return {
-        "tasks": queue["own"]["all"] + len(at_sittings) if queue else None,
-        "late": queue["own"]["late"] + urgencies.count("late") if queue else 0,
-        "escalated": queue["counts"]["all"] - queue["own"]["all"] if queue else 0,
-        "today": queue["own"]["today"] + urgencies.count("soon") if queue else 0,
-        "confirmations": len(requests or ()) + len(imports),
+        "tasks": own["all"] + work.count_beside_queue(QUEUE_TABS["all"]),
+        "late": own["late"] + work.count_beside_queue(QUEUE_TABS["overdue"]),
+        "escalated": queue["counts"]["all"] - own["all"],
+        "today": own["today"] + work.count_beside_queue(QUEUE_TABS["today"]),
     }
 
 
@@ -190,15 +185,14 @@ async def _fetch_budget(
 async def _fetch_grant_budgets(visit: PortalRequestContext, scope: Mapping[str, str]) -> list[dict[str, object]]:
     """Fetch this year's budgets of the service providers whose commissions award money grants.
 
-    A provider that has set no budget is included only if the user is its head.
+    Such a budget is optional, so a provider that has set none is left out.
     """
     entries: list[dict[str, object]] = []
     for holder in await none_if_refused_or_down(visit.api.read("/api/commission/v1/budgets")) or ():
         this_year, provider = holder["years"][0], holder["provider"]
         amounts = this_year["amounts"]
-        is_wanted = amounts or ("head" in visit.roles and provider in visit.provider_codes)
-        if is_wanted and not holder["is_required"] and provider == scope.get("provider", provider):
-            shown = amounts and {**amounts, "proposed": amounts["earmarked"], "after_decisions": amounts["available"]}
+        if amounts and not holder["is_required"] and provider == scope.get("provider", provider):
+            shown = {**amounts, "proposed": amounts["earmarked"], "after_decisions": amounts["available"]}
             entries.append({**holder, "year": str(this_year["year"]), "amounts": shown, "is_for_grants": True})
     return entries
 

@@ -13,7 +13,10 @@ async def ranking_page(visit: PortalRequestContext) -> Response:
 
 
 async def close_ranking_page(visit: PortalRequestContext) -> Response:
-    """Show the winners for confirmation, and close the ranking on POST. Closing fails if any points have changed meanwhile."""
+    """Show the winners for confirmation, and on POST close the ranking and draft the protocol.
+
+    Closing fails if any points have changed meanwhile.
+    """
     if visit.request.method == "GET":
         return await _render_ranking(visit, "sittings/competition/closing.html")
     sitting_id, submitted = visit.request.path_params["sitting"], await visit.request.form()
@@ -22,7 +25,10 @@ async def close_ranking_page(visit: PortalRequestContext) -> Response:
     silent = [str(member) for member in submitted.getlist("silent")]
     try:
         await visit.api.send_request(
-            "POST", f"{SITTINGS_API_PATH}/{sitting_id}/ranking", headers, json={"silent": silent}
+            "POST",
+            f"{SITTINGS_API_PATH}/{sitting_id}/ranking",
+            headers,
+            json={"silent": silent, "draft_protocol": True},
         )
     except ApiError as refused:
         if refused.status == 401:

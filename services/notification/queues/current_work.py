@@ -1,0 +1,138 @@
+"""The route that gives an official all that they can do now, as far as this service knows it."""
+
+from datetime import datetime, timedelta
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Request
+from pydantic import Field
+from pydantic_core import from_json
+
+from services.notification.deadline.refusal_schedule import RefusalScheduleResponse, build_refusal_schedule_response
+from services.notification.delivery.projections import count_notices_to_hand_over, fetch_notices_to_hand_over
+from services.notification.queues.access import build_work_queue_filter
+from services.notification.queues.api import CallerWithWorkQueue
+from services.notification.queues.grounds import describe_grounds
+from services.notification.queues.my_work import END_OF_TIME, TaskListFilter, build_tasks_page, fetch_task_list
+from services.notification.queues.projections import FIRST_PAGE_KEY, MAX_TASKS_TO_COUNT, fetch_open_tasks
+from services.notification.queues.schemas import MyOpenTasksPage, WorkQueueTaskResponse
+from shared.case.people.parties import load_ids_that_make_official_a_party
+from shared.case.policies import load_policies
+from shared.identity.roles import OFFICIAL_ROLES, Role
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.node import ServiceNode
+from shared.pagination import Cursor, PageSize
+from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
+from shared.web.command_execution import get_service_node
+from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
+from shared.web.language import RequestLanguage
+from shared.web.read_your_writes import ReadYourWrites
+from shared.web.work_groups import MAX_ITEMS_PER_GROUP, CountsOnly, WorkGroup, WorkItem, disclose_work_groups
+
+REFUSING_STEP_KINDS = ("check", "determine")
+ROLES_THAT_PLAN_SITTINGS = (Role.SECRETARY, Role.CHAIR)
+ANNOUNCEMENT_WARNING_PERIOD = timedelta(days=5)
+"""How long before the last day to announce a refusal that day is shown. It should outlast a long weekend."""
+
+router = APIRouter(prefix="/api/notification/v1", tags=["queues"])
+
+
+class CurrentTasksPage(MyOpenTasksPage):
+    """A page of the tasks that the caller can do now. `counts` and `own` do not include `groups`."""
+
+    groups: list[WorkGroup]
+    grounds: dict[UUID, list[str]] = Field(description="The titles of the grounds of refusal that hold, by application")
+    sitting_schedules: dict[UUID, RefusalScheduleResponse] = Field(
+        description="The hearing's dates of the applications at a secretary's or a chair's sittings"
+    )
+
+
+@router.get(
+    "/current-work",
+    summary="The steps and hand-overs that I can do now",
+    dependencies=[Depends(ReadYourWrites("queue")), Depends(ReadYourWrites("undelivered"))],
+)
+async def list_current_work(
+    request: Request,
+    caller: CallerWithWorkQueue,
+    language: RequestLanguage,
+    part: TaskListFilter = "all",
+    limit: PageSize = 50,
+    cursor: Cursor = None,
+    counts_only: CountsOnly = False,
+) -> CurrentTasksPage:
+    """Unlike `/work`, leave out a step whose time has not begun and a report that the recipient still has time to send.
+
+    The last day to announce a refusal is given only to somebody who can refuse, if a ground holds or the day is near.
+    """
+    work = await begin_unit_of_work_for_reading(request, caller)
+    tasks = await fetch_task_list(work, caller, part, cursor, limit, open_by=work.now)
+    if counts_only:
+        tasks = tasks._replace(rows=[], next=None)
+    page = await build_tasks_page(work, tasks, language, with_names=True)
+    titles = await describe_grounds(work, tasks.rows, language)
+    grounds = {task.application: found for task, found in zip(page.items, titles, strict=True) if found}
+    for task in page.items:
+        if not _is_schedule_shown(task, caller, work.now, has_ground=task.application in grounds):
+            task.refusal_schedule = None
+    await log_data_access(request, caller, {task.application for task in page.items if task.applicant})
+    hand_overs = await _load_hand_overs(get_service_node(request), caller, language)
+    return CurrentTasksPage(
+        **dict(page),
+        groups=await disclose_work_groups(request, caller, hand_overs, counts_only=counts_only),
+        grounds=grounds,
+        sitting_schedules={} if counts_only else await _load_sitting_schedules(work, caller),
+    )
+
+
+def _is_schedule_shown(task: WorkQueueTaskResponse, caller: Caller, now: datetime, *, has_ground: bool) -> bool:
+    """The dates of a hearing that has begun concern everybody who has a task in the case."""
+    schedule = task.refusal_schedule
+    if schedule is None or schedule.announce_by is None:
+        return True
+    can_refuse = task.kind in REFUSING_STEP_KINDS and caller.has_role(Role(task.role), provider=task.office)
+    return can_refuse and (has_ground or not _is_announcement_far(schedule, now))
+
+
+def _is_announcement_far(schedule: RefusalScheduleResponse, now: datetime) -> bool:
+    if schedule.announce_by is None or schedule.refusal_due is None:
+        return False
+    return schedule.announce_by - now.astimezone(schedule.refusal_due.tzinfo).date() > ANNOUNCEMENT_WARNING_PERIOD
+
+
+async def _load_sitting_schedules(work: UnitOfWork, caller: Caller) -> dict[UUID, RefusalScheduleResponse]:
+    if not any(map(caller.has_role, ROLES_THAT_PLAN_SITTINGS)):
+        return {}
+    party_keys = await load_ids_that_make_official_a_party(work, caller.account)
+    scope = build_work_queue_filter(
+        caller.account, caller.grants, (), party_keys, ROLES_THAT_PLAN_SITTINGS, at_sitting=(True,)
+    )
+    rows = await fetch_open_tasks(work.store.pool, scope, FIRST_PAGE_KEY, END_OF_TIME, work.now, MAX_TASKS_TO_COUNT)
+    policies, schedules = await load_policies(work), {}
+    for row in rows:
+        stored = from_json(row["shown"]).get("refusal_schedule")
+        schedule = build_refusal_schedule_response(stored, policies, row["provider"], work.now)
+        if schedule and not _is_announcement_far(schedule, work.now):
+            schedules[UUID(row["subject"])] = schedule
+    return schedules
+
+
+async def _load_hand_overs(node: ServiceNode, caller: Caller, language: Language) -> list[WorkGroup]:
+    offices = {grant.provider for grant in caller.grants if grant.provider and grant.role in OFFICIAL_ROLES}
+    if not (offices and (count := await count_notices_to_hand_over(node, offices))):
+        return []
+    notices = [
+        from_json(row["item"]) for row in await fetch_notices_to_hand_over(node, offices, None, MAX_ITEMS_PER_GROUP)
+    ]
+    items = [
+        WorkItem(
+            id=notice["id"],
+            application=notice["application"],
+            number=notice["number"],
+            name=notice["applicant"],
+            about=get_display_name_for_code("notices", notice["kind"], language),
+        )
+        for notice in notices
+    ]
+    return [WorkGroup(kind="hand-over", count=count, items=items)]
