@@ -48,6 +48,22 @@ def fake_token(account="a1", role="head", seconds=900):
     return f"x.{base64.urlsafe_b64encode(json.dumps(claims).encode()).decode().rstrip('=')}.x"
 
 
+def current_work(queue=404, at_sittings=(), of_commission=(), of_intake=()):
+    """Return the responses of `stub_api` for the page "My work". `of_commission` and `of_intake` are groups of work."""
+    if isinstance(queue, dict):
+        queue = {"groups": [], "grounds": {}, "sitting_schedules": {}} | queue
+    return {
+        "/api/notification/v1/current-work": queue,
+        "/api/commission/v1/current-work": {"sitting_tasks": list(at_sittings), "groups": list(of_commission)},
+        "/api/intake/v1/current-work": list(of_intake),
+    }
+
+
+def work_group(kind, *items, **counts):
+    fields = dict.fromkeys(("id", "provider", "application", "number", "name", "about", "author", "sum", "due"))
+    return {"kind": kind, "count": len(items), "late": 0, "today": 0, "items": [fields | one for one in items]} | counts
+
+
 def stub_api(**responses):
     """Return a stub API client and the list of requests that it receives.
 

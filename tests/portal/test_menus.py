@@ -6,9 +6,9 @@ from services.portal.menus import build_menu, list_audiences
 from services.portal.templating import TEMPLATES_DIR
 
 
-def build(roles, path="/", part=None, office="district"):
+def build(roles, path="/", part=None, office="district", lacks=()):
     audiences = list_audiences((role, office) for role in roles.split())
-    return build_menu(audiences, path, part, {"work": "/work", "provider": "social"})
+    return build_menu(audiences, path, part, {"work": "/work", "provider": "social"}, lacks.__contains__)
 
 
 @pytest.mark.parametrize(
@@ -53,6 +53,14 @@ def test_page_marks_its_section_and_tab(roles, path, part, marked):
 def test_tab_is_shown_only_to_those_who_may_read_it(role, has_statement):
     hrefs = [tab.href for tab in build(role, "/payments/social").tabs]
     assert ("/payments/social/statement" in hrefs) == has_statement
+
+
+def test_menu_leaves_out_what_no_act_of_the_office_can_fill():
+    of_grants = build("executor", "/grants", lacks=("benefits",))
+    assert [tab.href for tab in of_grants.tabs] == ["/payments/social", "/grants", "/budgets/social"]
+    assert "/grants" not in [tab.href for tab in build("executor", "/payments/social", lacks=("grants",)).tabs]
+    of_permits = build("executor", lacks=("sittings", "payments"))
+    assert [link.href for link in of_permits.sections] == ["/work", "/cases", "/overview"]
 
 
 def test_every_page_has_the_common_head():

@@ -25,7 +25,7 @@ async def send_command(name, href):
     return browser, response, addresses
 
 
-@pytest.mark.parametrize(("page", "route"), [("/", "/v1/work?"), ("/cases", "/v1/register?")])
+@pytest.mark.parametrize(("page", "route"), [("/", "/notification/v1/current-work?"), ("/cases", "/v1/register?")])
 @pytest.mark.parametrize(("href", "waits"), [(f"/applications/{CASE_ID}/refusal", True), ("/accounts/me", False)])
 async def test_a_list_waits_for_the_users_command_on_a_case(page, route, href, waits):
     browser, _, addresses = await send_command("refuse", href)

@@ -13,7 +13,7 @@ from starlette.routing import Route
 from services.portal import main
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.login import LOCAL_PATH_PATTERN
-from tests.portal.stubs import CASE_ID, COMMAND, fake_token, portal_browser, refuse_connection, stub_api
+from tests.portal.stubs import CASE_ID, COMMAND, current_work, fake_token, portal_browser, refuse_connection, stub_api
 
 
 @pytest.mark.parametrize(
@@ -56,11 +56,13 @@ async def test_cross_site_form_is_rejected(headers):
 
 async def test_expiring_token_is_refreshed_before_the_page_is_built():
     new = {"token": fake_token(), "renewal": "second"}
-    api, requests = stub_api(renewals=new, work=queue_page(), waiting={"items": []}, sittings={"items": []})
+    api, requests = stub_api(renewals=new, **current_work(queue_page()))
     response = await portal_browser(api, session=fake_token(seconds=30), renewal="first").get("/")
     assert response.status_code == 200
     assert response.cookies["renewal"] == "second"
-    assert {h["authorization"] for _, path, h in requests if path.endswith("/work")} == {f"Bearer {new['token']}"}
+    assert {h["authorization"] for _, path, h in requests if path.endswith("/current-work")} == {
+        f"Bearer {new['token']}"
+    }
 
 
 async def test_session_cookies_are_httponly_secure_and_samesite():
@@ -336,14 +338,11 @@ def queue_page(*rows, next=None, **counts):
     }
 
 
-async def test_sitting_tasks_are_merged_by_deadline_and_a_contract_is_listed_once():
+async def test_sitting_tasks_are_merged_by_deadline():
     day = {n: f"2019-12-{n}T18:30:00+06:00" for n in (10, 11, 12)}
     at_sitting = task_row("b", due=day[11]) | TASK_DEFAULTS | {"sitting": CASE_ID, "applications": ["b"]}
     contract = task_row("c", kind="sign-contract", due=day[10]) | TASK_DEFAULTS
-    waiting = {"items": [at_sitting, contract]}
-    api, _ = stub_api(
-        work=queue_page(contract, task_row("a", due=day[12]) | TASK_DEFAULTS), waiting=waiting, sittings={"items": []}
-    )
+    api, _ = stub_api(**current_work(queue_page(contract, task_row("a", due=day[12]) | TASK_DEFAULTS), [at_sitting]))
     text = (
         await portal_browser(api, session=fake_token(role="member")).get("/", headers={"Accept-Language": "ru"})
     ).text
@@ -354,7 +353,7 @@ async def test_sitting_tasks_are_merged_by_deadline_and_a_contract_is_listed_onc
 
 async def test_long_work_queue_shows_total_counts_and_is_paginated():
     rows = [task_row(str(n), kind="check", due="2019-12-10T18:30:00+06:00") | TASK_DEFAULTS for n in range(30)]
-    api, _ = stub_api(work=queue_page(*rows, next="abc", all=1000, late=7), waiting=403, sittings={"items": []})
+    api, _ = stub_api(**current_work(queue_page(*rows, next="abc", all=1000, late=7)))
     visitor = portal_browser(api, session=fake_token())
     text = (await visitor.get("/", headers={"Accept-Language": "ru"})).text
     assert 'Все <b class="num">1000+</b>' in text
@@ -370,17 +369,11 @@ async def test_queue_says_a_step_once_per_group_and_lists_escalated_tasks_last()
         task_row(name, kind="report") | TASK_DEFAULTS | visit | {"applicant": name, "unit": "Шу", "escalated": is_late}
         for name, is_late in (("Әбдіров", True), ("Бекова", False), ("Ким", False))
     ]
-    api, _ = stub_api(work=queue_page(*tasks), waiting=403, sittings=403)
+    api, _ = stub_api(**current_work(queue_page(*tasks)))
     text = (await portal_browser(api, session=fake_token(role="executor")).get("/work?lang=ru")).text
     assert (text.count("Обследование"), text.count("У кого: Участковая комиссия")) == (2, 1)
     assert "<bdi>Бекова</bdi></a>" in text
     assert text.index("Ким") < text.index("Задерживаются у других") < text.index("Әбдіров")
-
-
-async def test_queue_links_to_the_questions_that_await_an_answer():
-    api, _ = stub_api(work=queue_page(), waiting=403, sittings=403, counts={"all": 2})
-    text = (await portal_browser(api, session=fake_token(role="chancellery")).get("/work?lang=ru")).text
-    assert 'href="/cases?unanswered=true">Ждут ответа <b>2 заявителя<' in text
 
 
 async def test_assignee_is_shown_only_on_other_peoples_tasks():
@@ -388,7 +381,7 @@ async def test_assignee_is_shown_only_on_other_peoples_tasks():
         task_row(n, kind="check") | TASK_DEFAULTS | {"holder": {"account": n, "name": f"Ерлан {n}"}}
         for n in ("a1", "a2")
     ]
-    api, _ = stub_api(work=queue_page(*tasks), waiting=403, sittings=403)
+    api, _ = stub_api(**current_work(queue_page(*tasks)))
     text = (await portal_browser(api, session=fake_token()).get("/", headers={"Accept-Language": "ru"})).text
     assert "Исполнитель: Ерлан a2" in text
     assert "Ерлан a1" not in text
@@ -556,7 +549,7 @@ async def test_task_with_only_a_refusal_deadline_shows_that_deadline():
     more = {"title": "Проверка", "about": "Пекарня", "number": "1", "sitting": None, "paragraph": None}
     waits = task_row("a", kind="check", due=None, overdue=False) | more | {"by_outcome": [refusal]}
     later = task_row("b", kind="check", due="2019-11-07T18:30:00+06:00", overdue=False) | more
-    api, _ = stub_api(work=queue_page(later, waits), waiting=403, sittings={"items": []})
+    api, _ = stub_api(**current_work(queue_page(later, waits)))
     visitor = portal_browser(api, session=fake_token())
     english = (await visitor.get("/", headers={"Accept-Language": "en"})).text
     assert "Отказ by 6 November 2019\n" in english

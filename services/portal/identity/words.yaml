@@ -23,10 +23,6 @@ code-unconfirmed:
   kk: Бұл кабинет басқа жерде де қолданылады. Кодты қазіргі құпиясөзбен бірден енгізуге болады. Жаңа құпиясөзді басшы немесе кеңсенің басқа қызметкері кодты растағаннан кейін ғана таңдауға болады.
   ru: Этим кабинетом пользуются и в других местах. С нынешним паролем код можно ввести сразу. Выбрать новый пароль можно только после того, как код подтвердит руководитель или другой сотрудник канцелярии.
   en: This account is in use elsewhere too. The code works at once together with the current password. A new password can be chosen only after the head or another clerk has confirmed the code.
-second-official-needed: {kk: "Екінші қызметкердің растауы қажет", ru: "Нужно подтверждение второго сотрудника", en: "A second official has to confirm"}
-request-expires: {kk: "Сұраудың күші жойылады: {0}", ru: "Запрос истекает: {0}", en: "The request expires: {0}"}
-confirm-code: {kk: "Кабинет кодын растау", ru: "Подтвердить код для кабинета", en: "Confirm the code for the cabinet"}
-confirm-account-name: {kk: "Кабинеттегі жаңа аты-жөнді растау", ru: "Подтвердить новое имя в кабинете", en: "Confirm the account's new name"}
 
 # The second factor.
 second-factor: {kk: "Екінші фактор", ru: "Второй фактор", en: "Second factor"}

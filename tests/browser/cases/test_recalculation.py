@@ -46,7 +46,9 @@ async def test_head_follows_the_review_of_a_successor_that_lacks_a_birth(
     await chain.decide("2026-02-16")
 
     await eventually(lambda: get_review_list(installation.system.nodes["commission"]).wait_until_current(1))
-    assert (await visitors.open_plain("head", "/work")).select("a[href='/benefit-reviews']")
+    assert (await visitors.open_plain("head", "/work")).select(
+        f"a[data-kind=review][href='/cases/{chain.application}']"
+    )
     assert (await visitors.open_plain("head", "/benefit-reviews")).select(f"a[href='/cases/{chain.application}']")
     page = await visitors.open_plain("head", f"/cases/{chain.application}")
     assert f"({NEWBORN['name']})" in page.read("#review")

@@ -11,6 +11,7 @@ from openpyxl import load_workbook
 from reglament.demo.environment import make_fictional_iban
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from shared.documents.sample_scan import make_sample_scan_pdf
+from shared.web.work_groups import MAX_ITEMS_PER_GROUP
 from tests.browser.grants.department import Department, run_department
 from tests.browser.plain_page import PlainPage, read_text
 from tests.documents.pdf_text import extract_pdf_text
@@ -114,8 +115,14 @@ async def register(department: Department, project: Project) -> None:
 
 async def examine(department: Department, projects: list[Project]) -> None:
     ids = ",".join(project.id for project in projects)
+    page = await department.open("executor")
+    while page.select("a", "Next page"):
+        await page.follow(text="Next page")
+    marked = [row.find(".//a[@data-kind]").get("href") for row in page.select("#queue tr", "A ground of refusal holds")]
+    assert marked == [f"/cases/{projects[-1].id}"]
     for command in ("admit", "send-materials"):
         await (await department.open("executor", f"/selection/{command}?all={ids}")).submit()
+    assert "announce" not in (await department.open("institute")).read("#queue")
     page = await department.open("institute", f"/selection/name-experts?all={ids}")
     await page.submit({"experts": list_values(page, "experts")})
     for project in projects:
@@ -125,6 +132,15 @@ async def examine(department: Department, projects: list[Project]) -> None:
             await page.submit(findings | {"recommended": str(project.is_recommended).lower()})
 
 
+async def list_work(department: Department, user: str) -> list[str]:
+    """Return the kind of each row of "My work", after checking that its count is their number, unless a group is cut."""
+    page = await department.open(user, "/work")
+    department.shown.pop()  # A user would not open it here.
+    kinds = [link.get("data-kind") for link in page.select("#queue [data-kind]")]
+    assert page.read(".tabs a") == f"All {len(kinds)}" or len(kinds) >= MAX_ITEMS_PER_GROUP
+    return kinds
+
+
 async def hand_over(page: PlainPage) -> None:
     await page.follow("a[href=/hand-overs]")
     while ways := page.select("select[name*=way-]"):
@@ -132,7 +148,9 @@ async def hand_over(page: PlainPage) -> None:
 
 
 async def rank(department: Department, projects: list[Project], ineligible: Project) -> None:
+    assert await list_work(department, "executor") == []  # No sitting can be convened until the call closes.
     department.clock.move_to("2026-04-20 10:00")
+    assert set(await list_work(department, "executor")) == {"convene"}
     agenda = {"starts_at": "2026-04-23T10:00", "place": "3", "agenda": [project.id for project in projects]}
     await run_command(department, "executor", ineligible, "convene", agenda)
     department.clock.move_to("2026-04-23 10:30")
@@ -150,7 +168,7 @@ async def rank(department: Department, projects: list[Project], ineligible: Proj
     await page.submit()
     await hand_over(await department.open("clerk"))
     department.clock.move_to("2026-04-28 10:00")
-    for user, step in (("secretary", "draw"), ("member-1", "sign"), ("member-2", "sign"), ("chair", "approve")):
+    for user, step in (("member-1", "sign"), ("member-2", "sign"), ("chair", "approve")):
         await (await department.open(user, f"{sitting}/{step}-protocol")).submit()
 
 
@@ -172,7 +190,9 @@ async def sign_contracts(department: Department, winners: list[Project]) -> None
     await clerk.follow("a[href*=/selection?all=]")
     await clerk.submit({f"{one.id}.requisites.applicant.account": one.iban for one in winners})
 
-    head = await department.open("head", "/payments")
+    assert "confirmation" not in await list_work(department, "clerk")
+    head = await department.open("head", "/work")
+    await head.follow("#queue a[href=/payments/abai]")
     await head.follow("a[href*=/selection/confirm-request]")
     assert (head.select("[name=case][checked]"), winners[0].iban in head.read(f"#case-{winners[0].id}")) == ([], True)
     await head.submit({"case": [one.id for one in winners]})
@@ -197,8 +217,10 @@ def read_workbook(content: bytes) -> list[dict]:
 
 
 async def pay(department: Department, winners: list[Project]) -> None:
+    assert set(await list_work(department, "executor")) == {"contract"}
+    assert await list_work(department, "head") == ["pass_on_complaint"]
     page = await department.open("executor", "/payments")
-    await page.follow("a[href=/grants]")
+    assert [read_text(tab) for tab in page.select(".head nav a")] == ["Recipients", "Grants", "Budget"]
     orders = await give_to_accountant(page)
     shown = [(row["BIN or IIN"], row["Account (IBAN)"], row["Sum, tenge"]) for row in orders]
     assert shown == [(one.iin, one.iban, one.amount) for one in winners]
@@ -207,9 +229,12 @@ async def pay(department: Department, winners: list[Project]) -> None:
     await page.follow(text="Record the payments")
     await page.submit({"on": "2026-04-28"} | {f"{one.id}.reference": f"PP-{one.index}" for one in winners})
     assert await give_to_accountant(page) == []
+    assert await list_work(department, "executor") == []  # Nobody confirms their own entry.
+    assert set(await list_work(department, "head")) == {"confirmation", "pass_on_complaint"}
     page = await department.open("head", "/payments")
     await page.follow("a[href*=/selection/confirm-request]")
     await page.submit()
+    assert await list_work(department, "executor") == []  # The reports are the recipients' turn.
 
 
 async def enter_report(department: Department, project: Project, unspent: int) -> None:
@@ -263,8 +288,11 @@ async def test_call_runs_from_its_set_up_to_a_repayment(tmp_path: Path, count: i
         await sign_contracts(department, winners)
         await pay(department, winners)
         assert len(department.shown) <= 25, department.shown
+        assert not (await department.open("head", "/cases?late=ever")).select("main tbody tr")
         await review_reports(department, *winners[:2])
 
+        overview = await department.open("head")
+        assert overview.read("[data-grants] a[href*=stage=owed]") == "Owed 1 100 000 ₸"
         page = await department.open("head", "/grants")
         rows = read_workbook(await page.download(text="All applications"))
         assert [row["Stage"] for row in rows] == ["Closed", "Owed", *["To report"] * (count - 2), "No grant"]

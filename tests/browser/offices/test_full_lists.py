@@ -2,7 +2,7 @@
 
 from reglament.demo.environment import DemoEnvironment, FictionalApplicant
 from reglament.demo.step_requests import register_application
-from services.portal import home
+from services.portal.current_work import TASKS_PER_PAGE
 from services.portal.offices.register import pages as register
 from tests.browser.page_checks import assert_page_is_small
 from tests.browser.visitors import Visitors
@@ -27,13 +27,13 @@ async def register_without_scans(stage: DemoEnvironment, seed: str) -> str:
 
 async def test_full_register_queue_and_selection_are_small(installation: Installation, visitors: Visitors) -> None:
     stage = await prepare_stage(installation, build_hardship("full"))
-    for place in range(max(home.ROWS_PER_PAGE, register.ROWS_PER_PAGE)):
+    for place in range(max(TASKS_PER_PAGE, register.ROWS_PER_PAGE)):
         application = await register_without_scans(stage, f"full list {place}")
     await installation.wait_until_consistent(application)
     official = await hire_official(installation, ["head", "executor", "chancellery"], [stage.provider_code])
     visitors.numbers["official"] = official.number
     for language in ("kk", "ru"):  # They take two bytes a letter.
-        for address, rows in (("/work", home.ROWS_PER_PAGE), ("/cases", register.ROWS_PER_PAGE)):
+        for address, rows in (("/work", TASKS_PER_PAGE), ("/cases", register.ROWS_PER_PAGE)):
             page = await visitors.open_plain("official", address, language)
             listed = [box.get("value") for box in page.select("[name=case]")]
             assert len(listed) == rows

@@ -97,6 +97,7 @@ async def test_spending_is_imported_and_reversed_with_a_second_official(
         assert "from the budget for 2014. That budget is not entered" in head.read()
         await head.submit(name_answers(head, {"Sums without people": "paid"}), "Check again")
         await head.submit(button="Import the rows")
+        assert not (await visitors.open_plain("spender", "/work")).select("a[data-kind=import]")
         second = await visitors.open_plain("approver", "/work")
         [link] = second.select("a[href*=imports]")
         await second.goto(path := link.attrib["href"])

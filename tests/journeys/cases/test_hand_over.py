@@ -70,7 +70,8 @@ async def test_pages_refuse_only_after_the_clerk_has_handed_over(installation):
         assert not head.select("[data-command=refuse-service]")
 
         await clerk.goto("/work")
-        await clerk.follow("a", "Notices to hand over: 2")
+        assert len(clerk.select("#queue a[data-kind=hand-over]")) == 2
+        await clerk.follow("a[href=/hand-overs]", "Open as one table (2)")
         assert clerk.read("#hand-overs").count("If delivered today, due 13 March") == 2
         assert len(clerk.select("#hand-overs a[href*=tel:]")) == 2
         assert " ".join(extract_pdf_text(await clerk.download("a", "Print all")).split()).count(REASONS) == 2

@@ -47,7 +47,7 @@ async def test_log_shows_logins_failures_refusals_and_grants_with_their_source(i
     assert official.number not in str(log)
     in_commission = await installation.operator.get(f"{COMMISSION}/security-log", account=official.account)
     assert not [
-        e for e in in_commission["items"] if e["details"]["route"].endswith("/waiting")
+        e for e in in_commission["items"] if e["details"]["route"].endswith("/current-work")
     ]  # the home page tried it
     operator = installation.make_client(None, AccountRoleGrant(role=Role.OPERATOR))
     await installation.send_refused(operator, f"{INTAKE}/security-log", method="GET", code="wrong-role", status=403)

@@ -1,7 +1,5 @@
 """The overview's periods and chart, and the page while other services are down."""
 
-import base64
-import json
 from datetime import date
 
 import pytest
@@ -9,33 +7,18 @@ from starlette.responses import JSONResponse
 
 from services.portal.offices.overview.chart import build_chart
 from services.portal.offices.overview.periods import Period, list_preset_periods, parse_period
-from tests.portal.stubs import portal_browser, stub_api
+from tests.portal.offices.office_stubs import COUNTS, EMPTY_REPORT, make_token, open_portal
+from tests.portal.stubs import current_work, portal_browser, stub_api, work_group
 
 TODAY = date(2016, 1, 13)
-COUNTS = dict.fromkeys(("all", "running", "granted", "refused", "withdrawn", "late", "overdue"), 0)
-BREAKDOWNS = ("provider", "procedure", "unit", "executor", "step", "holder", "week", "month")
-EMPTY_REPORT = {"totals": COUNTS | {"sum": "0.00", "proposed": "0.00"}, **{f"by_{name}": [] for name in BREAKDOWNS}}
 
 
 def make_period(first: str, last: str) -> Period:
     return Period(date.fromisoformat(first), date.fromisoformat(last))
 
 
-def make_token(roles: str, office: str) -> str:
-    claims = {"sub": "a1", "exp": 2**40, "grants": [{"role": role, "provider": office} for role in roles.split()]}
-    return f"x.{base64.urlsafe_b64encode(json.dumps(claims).encode()).decode().rstrip('=')}.x"
-
-
 def make_queue(total: int, own: int, late: int = 0, today: int = 0) -> dict:
     return {"counts": {"all": total}, "own": {"all": own, "late": late, "today": today}}
-
-
-def open_portal(role: str = "head", office: str = "abai", **responses):
-    report = JSONResponse(EMPTY_REPORT, headers={"Reglament-Now": "2016-01-31T20:00:00+00:00"})
-    responses = {"overdue": {"count": 0}} | responses
-    browser = portal_browser(stub_api(report=report, counts=COUNTS, **responses)[0], session=make_token(role, office))
-    browser.headers["Accept-Language"] = "en"
-    return browser
 
 
 def test_presets_are_calendar_periods_with_their_names():
@@ -107,13 +90,13 @@ async def test_late_protocol_is_one_row_of_the_heads_queue():
     task |= {"application": "c1", "number": "1", "role": "member", "office": "abai", "escalated": True, "overdue": True}
     tasks = [task | {"holder": {"account": name, "name": name}} for name in ("Aigul", "Erlan")]
     work = {"items": tasks, "next": None, "counts": {"all": 2, "late": 2, "today": 0, "colleagues": 0}}
-    page = (await open_portal(work=work).get("/work")).text
+    page = (await open_portal(**current_work(work)).get("/work")).text
     assert page.count('href="/cases/c1"') == 1
     assert "Aigul, Erlan" in page
 
 
 async def test_overview_opens_on_the_local_month_while_other_services_are_down():
-    page = (await open_portal("head chair", work=503, waiting=503, payments=503).get("/")).text
+    page = (await open_portal("head chair", payments=503, **{"current-work": 503}).get("/")).text
     assert "February 2016: applications received" in page
     assert page.count('href="/work"') == 2
 
@@ -125,7 +108,7 @@ async def test_invalid_period_is_explained(query):
 
 
 async def test_budget_shows_what_the_supported_cases_would_leave():
-    payer = {"provider": "abai", "short_title": "Abai", "unconfirmed": 2}
+    payer = {"provider": "abai", "short_title": "Abai"}
     budgets = {"2016": {"amount": "1000.00", "reserved": "900.00", "left": "100.00"}}
     line = COUNTS | {"key": "abai", "title": "Abai", "sum": "0.00", "proposed": "250.00"}
     report = JSONResponse(
@@ -136,31 +119,37 @@ async def test_budget_shows_what_the_supported_cases_would_leave():
     )
     page = (await portal_browser(api, session=make_token("head", "abai")).get("/?lang=en")).text
     assert 'Short by</dt>\n<dd class="late">150\u00a0₸' in page
-    assert "Waiting for confirmation: 2" in page
 
 
 async def test_tasks_due_today_include_those_at_sittings():
     deadlines = ("2016-01-29T18:30:00+06:00", "2016-02-01T18:30:00+06:00", "2016-02-02T18:30:00+06:00", None)
-    waiting = {"items": [{"sitting": "s", "due": due} for due in deadlines]}
-    browser = open_portal("head chair", work=make_queue(9, own=9, today=2), waiting=waiting)
+    at_sittings = [{"sitting": "s", "applications": [], "due": due} for due in deadlines]
+    browser = open_portal("head chair", **current_work(make_queue(9, own=9, today=2), at_sittings))
     assert "3 are due today" in (await browser.get("/")).text
 
 
+async def test_own_tasks_include_the_work_that_is_no_step():
+    work = current_work(
+        make_queue(1, own=1), (), [work_group("review", count=12, late=2)], [work_group("import", count=1)]
+    )
+    assert ">14</b> <span>tasks in your queue<small>2 are overdue" in (await open_portal(**work).get("/")).text
+
+
 async def test_own_queue_leaves_out_other_peoples_tasks():
-    page = (await open_portal(work=make_queue(15, own=7)).get("/")).text
+    page = (await open_portal(**current_work(make_queue(15, own=7))).get("/")).text
     assert ">7</b> <span>tasks in your queue<small>8 tasks of other officials are also overdue" in page
 
 
 @pytest.mark.parametrize(
     ("responses", "expected"),
     [
-        ({"work": make_queue(1, own=1)}, "No case is overdue"),
+        (current_work(make_queue(1, own=1)), "No case is overdue"),
         (
             {"overdue": {"count": 1}},
             'href="/cases/complaints?overdue=true" class="late"><b class="large">1</b> <span>complaint is',
         ),
-        ({"work": make_queue(1, own=1, late=1)}, "1 is overdue"),
-        ({"work": make_queue(1, own=0)}, "task is also overdue"),
+        (current_work(make_queue(1, own=1, late=1)), "1 is overdue"),
+        (current_work(make_queue(1, own=0)), "task is also overdue"),
     ],
 )
 async def test_overview_is_calm_only_if_nothing_is_overdue(responses, expected):

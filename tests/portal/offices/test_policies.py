@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.portal.stubs import HEALTHY_SYSTEM_RESPONSES, fake_token, operator_browser, portal_browser, stub_api
+from tests.portal.offices.office_stubs import open_portal
+from tests.portal.stubs import HEALTHY_SYSTEM_RESPONSES, operator_browser
 
 ENGLISH = {"Accept-Language": "en"}
 POLICY = {
@@ -34,8 +35,7 @@ async def test_system_page_names_a_policy_only_while_it_is_off(on):
 
 @pytest.mark.parametrize(("role", "is_warned"), [("head", True), ("auditor", True), ("executor", False)])
 async def test_start_page_warns_that_a_policy_was_switched_off(role, is_warned):
-    api, _ = stub_api(policies=[POLICY])
-    response = await portal_browser(api, session=fake_token(role=role)).get("/", headers=ENGLISH)
+    response = await open_portal(role, policies=[POLICY]).get("/")
     assert response.status_code == 200
     assert ("Last switched off: 1 March 2027, 10:00, Dana." in response.text) == is_warned
 
@@ -43,17 +43,6 @@ async def test_start_page_warns_that_a_policy_was_switched_off(role, is_warned):
 async def test_page_for_publishing_an_act_preselects_the_policies():
     operator, _ = operator_browser(acts=[], policies=[POLICY])
     assert 'name="policies" value="four-eyes" checked' in (await operator.get("/acts")).text
-
-
-@pytest.mark.parametrize(
-    ("role", "unconfirmed", "has_work"), [("head", 2, True), ("head", 0, False), ("chancellery", 2, False)]
-)
-async def test_start_page_lists_unconfirmed_payments_for_those_who_confirm(role, unconfirmed, has_work):
-    payer = {"provider": "abai", "short_title": "Abai", "due": "0.00", "counts": {"due": 0}, "unconfirmed": unconfirmed}
-    api, _ = stub_api(payments=[payer])
-    page = (await portal_browser(api, session=fake_token(role=role)).get("/", headers=ENGLISH)).text
-    assert ("Nothing is waiting for you now" in page) != has_work
-    assert ("Waiting for confirmation" in page) == has_work
 
 
 async def test_policies_of_an_expired_act_open_by_a_link():

@@ -13,7 +13,6 @@ from services.commission.sitting.access import (
     load_sitting_as_secretary,
     require_still_voting_member,
 )
-from services.commission.sitting.commands import DraftSittingProtocol
 from services.commission.sitting.competition.commands import (
     AddPrescribedPoints,
     CloseRanking,
@@ -41,7 +40,7 @@ from services.commission.sitting.model.refusals import (
     SittingDidNotTakePlace,
 )
 from services.commission.sitting.model.state import AgendaItem
-from services.commission.sitting.protocol.handlers import draft_protocol
+from services.commission.sitting.protocol.handlers import draft_and_save_protocol
 from services.commission.sitting.withdrawal import take_case_off_agenda
 from shared.case.answers import create_case_calculator
 from shared.case.case import Case
@@ -165,7 +164,7 @@ async def close_ranking(
     The command can be repeated until the protocol is final, for example after the call's money limit has changed.
     """
     at = command.resolve_action_time(work)
-    sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
+    sitting, body = await load_sitting_as_secretary(work, sitting_id, acting)
     if await _answer_withdrawals_of_lost_results(work, sitting) and not sitting.active_agenda_items:
         return str(sitting_id)
     contest, items = await load_competition_ranked_at_sitting(work, sitting), sitting.active_agenda_items
@@ -188,7 +187,7 @@ async def close_ranking(
     await _rank_agenda_items_and_save(work, issuer, contest, sitting, items, at)
     ranked = (contest.entries[item.application].case for item in items)
     if command.draft_protocol and not any(map(is_protocol_final_once_drafted, ranked)):
-        await draft_protocol(work, acting, sitting_id, DraftSittingProtocol(at=command.at), issuer)
+        await draft_and_save_protocol(work, acting, issuer, sitting, body, at)
     return str(sitting_id)
 
 

@@ -1,6 +1,5 @@
 # The delivery of notices: on a case, and in the list of those to hand over.
 hand-over: {kk: "Тапсыру керек", ru: "Вручить", en: "To hand over"}
-hand-over-count: {kk: "Тапсыру керек хабарламалар: {0}", ru: "Вручить уведомления: {0}", en: "Notices to hand over: {0}"}
 hand-over-how: {kk: "Бұл хабарламалар ешкімге жеткен жоқ. Өтініш берушінің мерзімі тапсырылған күннен басталады.", ru: "Эти уведомления ни до кого не дошли. Срок заявителя пойдёт со дня вручения.", en: "These notices have reached nobody. The applicant's time runs from the day of delivery."}
 hand-over-none: {kk: "Тапсыратын хабарлама жоқ.", ru: "Вручать сейчас нечего.", en: "There is nothing to hand over."}
 hand-over-not-printed: {kk: "Мына құжаттарды дайындау мүмкін болмады", ru: "Эти документы не удалось подготовить", en: "These papers could not be prepared"}
