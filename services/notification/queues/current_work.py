@@ -1,6 +1,6 @@
 """The route that gives an official all that they can do now, as far as this service knows it."""
 
-from datetime import datetime, timedelta
+from datetime import datetime
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
@@ -14,13 +14,14 @@ from services.notification.queues.api import CallerWithWorkQueue
 from services.notification.queues.grounds import describe_grounds
 from services.notification.queues.my_work import END_OF_TIME, TaskListFilter, build_tasks_page, fetch_task_list
 from services.notification.queues.projections import FIRST_PAGE_KEY, MAX_TASKS_TO_COUNT, fetch_open_tasks
-from services.notification.queues.schemas import MyOpenTasksPage, WorkQueueTaskResponse
+from services.notification.queues.schemas import MyOpenTasksPage
 from shared.case.people.parties import load_ids_that_make_official_a_party
 from shared.case.policies import load_policies
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
+from shared.kernel.store.event_store import EventRow
 from shared.pagination import Cursor, PageSize
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
@@ -32,8 +33,6 @@ from shared.web.work_groups import MAX_ITEMS_PER_GROUP, CountsOnly, WorkGroup, W
 
 REFUSING_STEP_KINDS = ("check", "determine")
 ROLES_THAT_PLAN_SITTINGS = (Role.SECRETARY, Role.CHAIR)
-ANNOUNCEMENT_WARNING_PERIOD = timedelta(days=5)
-"""How long before the last day to announce a refusal that day is shown. It should outlast a long weekend."""
 
 router = APIRouter(prefix="/api/notification/v1", tags=["queues"])
 
@@ -64,7 +63,8 @@ async def list_current_work(
 ) -> CurrentTasksPage:
     """Unlike `/work`, leave out a step whose time has not begun and a report that the recipient still has time to send.
 
-    The last day to announce a refusal is given only to somebody who can refuse, if a ground holds or the day is near.
+    The last day to announce a refusal is given only to somebody who can refuse, if a ground holds or at most one
+    working day is left before it.
     """
     work = await begin_unit_of_work_for_reading(request, caller)
     tasks = await fetch_task_list(work, caller, part, cursor, limit, open_by=work.now)
@@ -73,8 +73,9 @@ async def list_current_work(
     page = await build_tasks_page(work, tasks, language, with_names=True)
     titles = await describe_grounds(work, tasks.rows, language)
     grounds = {task.application: found for task, found in zip(page.items, titles, strict=True) if found}
-    for task in page.items:
-        if not _is_schedule_shown(task, caller, work.now, has_ground=task.application in grounds):
+    for row, task in zip(tasks.rows, page.items, strict=True):
+        can_refuse = task.kind in REFUSING_STEP_KINDS and caller.has_role(Role(task.role), provider=task.office)
+        if not _is_schedule_shown(row, work.now, can_refuse=can_refuse, has_ground=task.application in grounds):
             task.refusal_schedule = None
     await log_data_access(request, caller, {task.application for task in page.items if task.applicant})
     hand_overs = await _load_hand_overs(get_service_node(request), caller, language)
@@ -86,19 +87,10 @@ async def list_current_work(
     )
 
 
-def _is_schedule_shown(task: WorkQueueTaskResponse, caller: Caller, now: datetime, *, has_ground: bool) -> bool:
+def _is_schedule_shown(row: EventRow, now: datetime, *, can_refuse: bool, has_ground: bool = False) -> bool:
     """The dates of a hearing that has begun concern everybody who has a task in the case."""
-    schedule = task.refusal_schedule
-    if schedule is None or schedule.announce_by is None:
-        return True
-    can_refuse = task.kind in REFUSING_STEP_KINDS and caller.has_role(Role(task.role), provider=task.office)
-    return can_refuse and (has_ground or not _is_announcement_far(schedule, now))
-
-
-def _is_announcement_far(schedule: RefusalScheduleResponse, now: datetime) -> bool:
-    if schedule.announce_by is None or schedule.refusal_due is None:
-        return False
-    return schedule.announce_by - now.astimezone(schedule.refusal_due.tzinfo).date() > ANNOUNCEMENT_WARNING_PERIOD
+    soon_at = row["announce_soon_at"]
+    return soon_at is None or (can_refuse and (has_ground or soon_at <= now))
 
 
 async def _load_sitting_schedules(work: UnitOfWork, caller: Caller) -> dict[UUID, RefusalScheduleResponse]:
@@ -113,7 +105,7 @@ async def _load_sitting_schedules(work: UnitOfWork, caller: Caller) -> dict[UUID
     for row in rows:
         stored = from_json(row["shown"]).get("refusal_schedule")
         schedule = build_refusal_schedule_response(stored, policies, row["provider"], work.now)
-        if schedule and not _is_announcement_far(schedule, work.now):
+        if schedule and _is_schedule_shown(row, work.now, can_refuse=True):
             schedules[UUID(row["subject"])] = schedule
     return schedules
 

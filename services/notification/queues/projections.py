@@ -11,6 +11,7 @@ The deadline columns:
 - `first`: the earliest deadline of any outcome of the step. The queues are sorted by it.
 - `earliest`: the earliest deadline of the step or of another running time limit of the case.
 - `opens_at`: before this time, the official can do nothing about the task.
+- `announce_soon_at`: the start of the working day before the last day to announce a refusal.
 - `untold`: the next deadline that has not been escalated, of the step or of another running time limit of the case.
 """
 
@@ -49,6 +50,7 @@ create table {table}(
   first timestamptz not null,
   earliest timestamptz not null,
   opens_at timestamptz not null,
+  announce_soon_at timestamptz,
   untold timestamptz,
   escalated boolean not null,
   reminded boolean not null default false,

@@ -1,7 +1,7 @@
 """Builds a case's rows in the read model of the work queues. projections.py describes the columns."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime, time
 from hashlib import blake2b
 from itertools import groupby
 from typing import Any
@@ -36,6 +36,7 @@ from services.notification.deadline.reminders import (
 from services.notification.deadline.rules import load_escalation_rules
 from services.notification.queues.grounds import collect_ground_facts
 from services.notification.queues.obligations import iter_obligation_tasks
+from shared.calendar.deadline import ONE_DAY
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.answers import is_household_unknown, is_past_last_decision
 from shared.case.case import Case
@@ -142,6 +143,7 @@ def _build_task_row(
         "first": first,
         "earliest": min([first, *(other.due for other in other_limits)]),
         "opens_at": _find_opening_time(opened),
+        "announce_soon_at": _find_eve_of_last_day_to_announce(case, refusal_schedule),
         "ground_facts": collect_ground_facts(case, role, opened.step.kind),
         **_build_escalation_columns(case, opened, recorded, other_limits),
         "reminded": bool(limit and was_deadline_reminder_sent(case, opened.action.code, limit.at)),
@@ -157,6 +159,15 @@ def _find_opening_time(opened: OpenStep) -> datetime:
     """A step cannot be done before its time limit starts, which can be later than its prerequisites."""
     since = opened.since
     return since if since and all(event.at < since for event in opened.dependencies) else ALWAYS_OPEN
+
+
+def _find_eve_of_last_day_to_announce(case: Case, schedule: Mapping[str, Any] | None) -> datetime | None:
+    if not (schedule and "announce_by" in schedule):
+        return None
+    day = date.fromisoformat(schedule["announce_by"]) - ONE_DAY
+    while not case.calendar.is_working_day(day):
+        day -= ONE_DAY
+    return datetime.combine(day, time(), case.calendar.zone)
 
 
 def _build_task_columns_from_case(case: Case) -> dict[str, object]:

@@ -23,11 +23,11 @@ RELOAD_SECONDS = 2
 async def providers_page(visit: PortalRequestContext) -> Response:
     """Open the payments of the user's provider, or list the providers if there are several.
 
-    An office that pays only grants starts at their table.
+    The officials of an office that pays only grants start at their table.
     """
     payers = await visit.api.read("/api/commission/v1/payments", readable="true")
     if len(payers) == 1:
-        pays_only_grants = visit.lacks_feature("benefits") and not visit.lacks_feature("grants")
+        pays_only_grants = visit.handles_cases and visit.lacks_feature("benefits") and not visit.lacks_feature("grants")
         return visit.redirect("/grants" if pays_only_grants else f"/payments/{payers[0]['provider']}")
     return visit.render_page("payments/providers.html", payers=payers)
 

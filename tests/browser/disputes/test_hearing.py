@@ -39,11 +39,11 @@ async def test_head_answers_an_objection_while_the_queue_shows_each_stage(
 ) -> None:
     path = f"/cases/{case.driver.application}"
     visitors.numbers["objector"] = case.driver.applicant.number
-    await case.set_clock("2026-03-04 18:00")
+    await case.set_clock("2026-03-06 09:00")  # The last working day before the holiday's weekend and 10 March.
     official = await visitors.open_plain("head", "/work", "kk")
-    assert "хабарлаудың соңғы күні" not in await open_task(official, layout, case, "determine")
-    await case.set_clock("2026-03-05 15:00")
     assert "хабарлаудың соңғы күні: 10 наурыз" in await open_task(official, layout, case, "determine")
+    await case.set_clock("2026-03-05 15:00")
+    assert "хабарлаудың соңғы күні" not in await open_task(official, layout, case, "determine")
     await official.follow("[data-command=intend-refusal]")
     await official.submit({"ground": "not-resident", "reasons": REASONS})
     assert official.select("#hearing")

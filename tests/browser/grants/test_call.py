@@ -118,8 +118,9 @@ async def examine(department: Department, projects: list[Project]) -> None:
     page = await department.open("executor")
     while page.select("a", "Next page"):
         await page.follow(text="Next page")
-    marked = [row.find(".//a[@data-kind]").get("href") for row in page.select("#queue tr", "A ground of refusal holds")]
-    assert marked == [f"/cases/{projects[-1].id}"]
+    for remark in ("A ground of refusal holds", "to announce"):
+        marked = [row.find(".//a[@data-kind]").get("href") for row in page.select("#queue tr", remark)]
+        assert marked == [f"/cases/{projects[-1].id}"]
     for command in ("admit", "send-materials"):
         await (await department.open("executor", f"/selection/{command}?all={ids}")).submit()
     assert "announce" not in (await department.open("institute")).read("#queue")

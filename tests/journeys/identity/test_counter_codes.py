@@ -177,6 +177,9 @@ class TestAccountInUseElsewhere:
             t for t in await installation.get("head", f"{INTAKE}/counter-requests") if t["application"] == filing.id
         ]
         assert task["number"] == receipt["number"]
+        for official, kinds in (("head", ["account-code"]), ("clerk", [])):
+            groups = await installation.get(official, f"{INTAKE}/current-work")
+            assert [one["kind"] for one in groups if task["id"] in [item["id"] for item in one["items"]]] == kinds
         path, body = f"{filing.path}/counter-requests/confirmations", {"request": task["id"]}
         assert "confirm-code" not in await find_offers(filing, "clerk")
         await installation.send_refused("clerk", path, body, code="second-official-must-confirm", status=403)
