@@ -194,7 +194,7 @@ overview-download: {kk: "Excel-дегі есеп", ru: "Скачать отчё�
 overview-urgent: {kk: "Шұғыл істер", ru: "Срочное", en: "Urgent"}
 overview-none-overdue: {kk: "Мерзімі өткен іс жоқ", ru: "Просроченных дел нет", en: "No case is overdue"}
 overview-most-overdue: {kk: "басым бөлігі – {0}", ru: "больше всего – {0}", en: "most of them in {0}"}
-overview-call-closes: {kk: "өтінім қабылдаудың соңғы күні: {0}", ru: "приём заявлений по {0}", en: "applications until {0}"}
+overview-call-closes: {kk: "өтініш қабылдаудың соңғы күні: {0}", ru: "приём заявлений по {0}", en: "applications until {0}"}
 overview-own-work: {kk: "тапсырма кезегіңізде", ru: "задача в вашей очереди|задачи в вашей очереди|задач в вашей очереди", en: "task in your queue|tasks in your queue"}
 overview-due-today: {kk: "{0} тапсырманың мерзімі бүгін бітеді", ru: "срок истекает сегодня: {0}", en: "{0} is due today|{0} are due today"}
 overview-unanswered:

@@ -53,7 +53,7 @@ async def test_question_clears_after_a_reply_and_a_replaced_card_moves_no_deadli
     assert NOTE in executor.read("#notes")
     assert "Ждёт ответа" in executor.read("#conversation")
     assert await is_listed_as_unanswered(installation, case)
-    assert (await visitors.open_plain("executor", "/work")).select(f"#queue a[data-kind=message][href*={url}]")
+    assert (await visitors.open_plain("executor", "/work", "ru")).select(f"#queue a[data-kind=message][href*={url}]")
 
     await executor.submit({"text": "После обследования."}, "Отправить заявителю")
     assert "Ждёт ответа" not in executor.read("#conversation")

@@ -85,17 +85,17 @@ async def overview_page(visit: PortalRequestContext) -> Response:
 async def _fetch_urgent_work_and_budgets(
     visit: PortalRequestContext, scope: Mapping[str, str], today: date, running: RegisterReportResponse
 ) -> dict[str, object]:
-    unanswered, complaints, payers, own_work, reviews, switched_off, calls = await asyncio.gather(
+    unanswered, complaints, payers, own_work, reviews, switched_off = await asyncio.gather(
         visit.api.read("/api/intake/v1/register/counts", **scope, unanswered="true"),
         visit.api.read("/api/intake/v1/register/complaints/overdue", **scope),
         none_if_refused_or_down(visit.api.read("/api/commission/v1/payments")),
         _count_users_own_tasks(visit),
         count_benefit_reviews(visit),
         fetch_recently_switched_off_policies(visit),
-        _fetch_grant_totals(visit, scope),
     )
     budget_holders = [p["provider"] for p in payers or () if p["provider"] == scope.get("provider", p["provider"])]
-    grant_budgets, checklist, budgets = await asyncio.gather(
+    calls, grant_budgets, checklist, budgets = await asyncio.gather(
+        _fetch_grant_totals(visit, scope),
         _fetch_grant_budgets(visit, scope),
         fetch_checklist_in_season(visit),
         asyncio.gather(*(_fetch_budget(visit, provider, today, running) for provider in budget_holders)),
