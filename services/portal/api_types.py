@@ -2004,6 +2004,7 @@ class RankingResponse(TypedDict):
     version: int
     closes: str
     is_final: bool
+    needs_signatures: bool
     is_outdated: bool
     members: dict[str, str | None]
     abstention: bool

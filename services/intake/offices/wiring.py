@@ -1,6 +1,6 @@
 """An office's staff, search, registers and reports."""
 
-from services.intake.offices import current_work
+from services.intake.offices import current_work_api
 from services.intake.offices.backup import api as backup_api
 from services.intake.offices.complaint_register import api as complaint_register_api
 from services.intake.offices.complaint_register.projections import COMPLAINTS_PROJECTION
@@ -41,7 +41,7 @@ AREA = Area(
         known_applicant_api.router,
         register_api.router,
         report_api.router,
-        current_work.router,
+        current_work_api.router,
     ),
     projections=(
         APPLICATIONS_PROJECTION,

@@ -43,19 +43,6 @@ async def rank_five(competition: Competition) -> tuple[str, list[UUID]]:
     return sitting, applications
 
 
-@pytest.mark.parametrize(("body", "open_step"), [({}, "draw-protocol"), ({"draft_protocol": True}, "sign-protocol")])
-async def test_closing_the_ranking_drafts_the_protocol_only_on_request(
-    competition: Competition, body: dict[str, bool], open_step: str
-) -> None:
-    application = await competition.apply("500000.00", 0)
-    sitting = await competition.begin_sitting(application)
-    await competition.enter_points(sitting, {application: (15, 15, 15)})
-    assert (await competition.close(sitting, **body)).is_success
-    case = await competition.office.load_case(application)
-    assert [opened.step.kind for opened in case.progress.open_steps if opened.step.kind != "notify"] == [open_step]
-    await competition.approve_protocol(sitting)  # It drafts the protocol itself, as a released program does.
-
-
 async def test_ranking_waits_for_an_outdated_income(competition: Competition, monkeypatch: pytest.MonkeyPatch) -> None:
     application = await competition.apply("500000.00", 0)
     sitting = await competition.begin_sitting(application)

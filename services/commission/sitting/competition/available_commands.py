@@ -65,7 +65,6 @@ async def offer_ranking_commands(
             handlers.close_ranking,
             {"sitting": sitting.sitting},
             preset_fields={} if asks_for_silent else {"silent": []},
-            omitted_fields=("draft_protocol",),
             choices={"silent": awaited} if asks_for_silent else {},
             example={"silent": list(awaited)} if asks_for_silent else {},
             step_kind=None if awaited or sitting.is_ranking_closed else "decide",

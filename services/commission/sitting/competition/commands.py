@@ -58,7 +58,6 @@ class CloseRanking(BackdatableCommand):
     """Ranks all applications of the call by points, and grants or refuses each application on the sitting's agenda."""
 
     silent: MemberIds = Field((), description="Members who abstain from the items that they have not scored")
-    draft_protocol: bool = Field(False, description="Also draft the protocol, unless that would make it final")
 
 
 class ExcludeApplication(Command):

@@ -30,7 +30,6 @@ from services.commission.sitting.conclusions import get_latest_expert_conclusion
 from services.commission.sitting.conflicts import find_conflicts_of_interest, recuse_members_with_conflict_of_interest
 from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
 from services.commission.sitting.grounds import does_commission_make_final_decision
-from services.commission.sitting.hearings.rules import is_protocol_final_once_drafted
 from services.commission.sitting.model import competition_refusals as refusals
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.refusals import (
@@ -40,7 +39,6 @@ from services.commission.sitting.model.refusals import (
     SittingDidNotTakePlace,
 )
 from services.commission.sitting.model.state import AgendaItem
-from services.commission.sitting.protocol.handlers import draft_and_save_protocol
 from services.commission.sitting.withdrawal import take_case_off_agenda
 from shared.case.answers import create_case_calculator
 from shared.case.case import Case
@@ -164,7 +162,7 @@ async def close_ranking(
     The command can be repeated until the protocol is final, for example after the call's money limit has changed.
     """
     at = command.resolve_action_time(work)
-    sitting, body = await load_sitting_as_secretary(work, sitting_id, acting)
+    sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     if await _answer_withdrawals_of_lost_results(work, sitting) and not sitting.active_agenda_items:
         return str(sitting_id)
     contest, items = await load_competition_ranked_at_sitting(work, sitting), sitting.active_agenda_items
@@ -185,9 +183,6 @@ async def close_ranking(
         for kind in ("sit", "decide"):
             case.validate_step_completion_time(at, work.now, case.get_current_step(kind).code)
     await _rank_agenda_items_and_save(work, issuer, contest, sitting, items, at)
-    ranked = (contest.entries[item.application].case for item in items)
-    if command.draft_protocol and not any(map(is_protocol_final_once_drafted, ranked)):
-        await draft_and_save_protocol(work, acting, issuer, sitting, body, at)
     return str(sitting_id)
 
 

@@ -23,6 +23,7 @@ from services.commission.sitting.competition.handlers import (
     find_results_against_answers,
 )
 from services.commission.sitting.competition.ranking import CompetitorResult
+from services.commission.sitting.hearings.rules import is_protocol_final_once_drafted
 from services.commission.sitting.merits import MeritsResponse, calculate_merits
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem, Standing
@@ -75,7 +76,8 @@ async def load_ranking(
     recorded = {item.application: (item.standing, item.ground, None) for item in items if item.standing}
     calculated = recorded if is_final else _calculate_ranking_results(contest, sitting)
     results, is_shown = recorded if is_closed else calculated, is_closed or is_secretary
-    cases = await load_cases(work, [item.application for item in items] if is_shown else [])
+    on_agenda = await load_cases(work, [item.application for item in items])
+    cases = on_agenda if is_shown else []
     merits = await calculate_merits(work, cases, language)
     rows = [
         _build_ranking_row(contest, sitting, case, merits[case.application], results.get(case.application), language)
@@ -102,6 +104,7 @@ async def load_ranking(
         **await _describe_competition(work, sitting, language),
         closes=contest.current.closes,
         is_final=is_final,
+        needs_signatures=not any(map(is_protocol_final_once_drafted, on_agenda)),
         is_outdated=is_closed and not is_final and (calculated != recorded or not all(c.standing_vote for c in cases)),
         members={m: body.names[m].text if m in body.names else None for m in present},
         abstention=sitting.terms.rules.abstention,

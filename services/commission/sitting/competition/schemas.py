@@ -106,6 +106,7 @@ class RankingResponse(CompetitionResponse):
 
     closes: AwareDatetime = Field(description="When the call stops taking applications")
     is_final: bool = Field(description="Whether the protocol is final, so that nothing can be corrected")
+    needs_signatures: bool = Field(description="Whether the protocol is signed. Otherwise it is final once drafted")
     is_outdated: bool = Field(description="Whether closing again would give another result, as after a change of money")
     members: dict[UUID, str | None] = Field(description="The names of the members who are present")
     abstention: bool = Field(description="Whether a member may abstain from scoring")

@@ -5,7 +5,6 @@ from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX, SITTING_PARTICIPANT_ROLES
 from services.commission.body.access import load_deciding_body
-from services.commission.body.domain import DecidingBody
 from services.commission.body.members_without_account import wrap_member_texts_as_personal_data
 from services.commission.contract.handlers import draft_contracts_if_granted
 from services.commission.duties import require_not_barred_from_deciding_case
@@ -49,15 +48,7 @@ async def draft_protocol(
 ) -> str:
     at = command.resolve_action_time(work)
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting, only=())
-    await draft_and_save_protocol(work, acting, issuer, sitting, body, at)
-    return str(sitting_id)
-
-
-async def draft_and_save_protocol(
-    work: UnitOfWork, acting: ActorContext, issuer: DocumentIssuer, sitting: Sitting, body: DecidingBody, at: datetime
-) -> None:
-    """Change nothing if the protocol is already drafted."""
-    protocol = sitting.prepare_protocol(body.sittings[sitting.sitting].number)
+    protocol = sitting.prepare_protocol(body.sittings[sitting_id].number)
     if sitting.protocol is None:
         cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
         for case in cases:  # before the documents are stored, where a dry run ends
@@ -69,6 +60,7 @@ async def draft_and_save_protocol(
         files = await documents.store_protocol_documents(work, issuer, sitting, protocol, body)
         sitting.draft_protocol(protocol.number, files, at, excluded)
     await check_cases_and_save_sitting(work, sitting, "draw-protocol", at)
+    return str(sitting_id)
 
 
 @router.command("/protocol/signatures", "Sign the protocol, as a member", roles=SITTING_PARTICIPANT_ROLES, name="sign")

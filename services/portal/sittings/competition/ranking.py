@@ -1,5 +1,8 @@
 """The pages of a competition: the ranking of applications, the confirmation before closing it, and the competition's budget."""
 
+from contextlib import suppress
+from uuid import UUID, uuid4
+
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
@@ -28,7 +31,7 @@ async def close_ranking_page(visit: PortalRequestContext) -> Response:
             "POST",
             f"{SITTINGS_API_PATH}/{sitting_id}/ranking",
             headers,
-            json={"silent": silent, "draft_protocol": True},
+            json={"silent": silent},
         )
     except ApiError as refused:
         if refused.status == 401:
@@ -38,7 +41,16 @@ async def close_ranking_page(visit: PortalRequestContext) -> Response:
         return await _render_ranking(
             visit, "sittings/competition/closing.html", problem, 409 if is_stale else refused.status
         )
+    await _draft_protocol(visit, sitting_id)
     return visit.redirect_with_message(visit.translate("ranking-was-closed"), f"/sittings/{sitting_id}")
+
+
+async def _draft_protocol(visit: PortalRequestContext, sitting_id: UUID) -> None:
+    """Draft the protocol, unless that would make it final. If this fails, it stays the secretary's task."""
+    with suppress(ApiError):
+        ranking = await visit.api.read("/api/commission/v1/sittings/{sitting}/ranking", sitting=sitting_id)
+        if ranking["needs_signatures"]:
+            await visit.api.send_command("POST", f"{SITTINGS_API_PATH}/{sitting_id}/protocol", str(uuid4()), json={})
 
 
 async def _render_ranking(
