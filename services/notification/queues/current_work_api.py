@@ -4,7 +4,6 @@ from datetime import datetime
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
-from pydantic import Field
 from pydantic_core import from_json
 
 from services.notification.deadline.refusal_schedule import RefusalScheduleResponse, build_refusal_schedule_response
@@ -14,7 +13,7 @@ from services.notification.queues.api import CallerWithWorkQueue
 from services.notification.queues.grounds import describe_grounds
 from services.notification.queues.my_work import END_OF_TIME, TaskListFilter, build_tasks_page, fetch_task_list
 from services.notification.queues.projections import FIRST_PAGE_KEY, MAX_TASKS_TO_COUNT, fetch_open_tasks
-from services.notification.queues.schemas import MyOpenTasksPage
+from services.notification.queues.schemas import CurrentTasksPage
 from shared.case.people.parties import load_ids_that_make_official_a_party
 from shared.case.policies import load_policies
 from shared.identity.roles import OFFICIAL_ROLES, Role
@@ -35,16 +34,6 @@ REFUSING_STEP_KINDS = ("check", "determine")
 ROLES_THAT_PLAN_SITTINGS = (Role.SECRETARY, Role.CHAIR)
 
 router = APIRouter(prefix="/api/notification/v1", tags=["queues"])
-
-
-class CurrentTasksPage(MyOpenTasksPage):
-    """A page of the tasks that the caller can do now. `counts` and `own` do not include `groups`."""
-
-    groups: list[WorkGroup]
-    grounds: dict[UUID, list[str]] = Field(description="The titles of the grounds of refusal that hold, by application")
-    sitting_schedules: dict[UUID, RefusalScheduleResponse] = Field(
-        description="The hearing's dates of the applications at a secretary's or a chair's sittings"
-    )
 
 
 @router.get(

@@ -22,6 +22,7 @@ from shared.kernel.store.event_store import EventRow
 from shared.pagination import Page, encode_cursor
 from shared.texts.languages import Language
 from shared.web.codes import RoleCode, TaskKindCode
+from shared.web.work_groups import WorkGroup
 
 
 class OtherCaseDeadline(BaseModel):
@@ -117,6 +118,16 @@ class MyOpenTasksPage(Page[WorkQueueTaskResponse]):
 
     counts: OpenTaskCountsResponse
     own: OwnTaskCounts
+
+
+class CurrentTasksPage(MyOpenTasksPage):
+    """A page of the tasks that the caller can do now. `counts` and `own` do not include `groups`."""
+
+    groups: list[WorkGroup]
+    grounds: dict[UUID, list[str]] = Field(description="The titles of the grounds of refusal that hold, by application")
+    sitting_schedules: dict[UUID, RefusalScheduleResponse] = Field(
+        description="The hearing's dates of the applications at a secretary's or a chair's sittings"
+    )
 
 
 async def build_task_responses(
