@@ -17,8 +17,7 @@ from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.procedure.answers import drop_unasked_answers
-from shared.procedure.calculation import check_grounds
-from shared.procedure.calculation_summary import describe_ground
+from shared.procedure.calculation_summary import describe_holding_grounds
 from shared.procedure.calculator import Calculator
 from shared.texts.languages import Language
 
@@ -50,7 +49,7 @@ async def describe_grounds(work: UnitOfWork, rows: Sequence[EventRow], language:
         edition = published[facts.edition].edition
         create_calculator = partial(Calculator, edition, received=facts.received, entered=figures[edition.act.code])
         answers = drop_unasked_answers(facts.answers, create_calculator)
-        results = check_grounds(create_calculator(answers, decided=edition.act.get_local_date(work.now)))
-        return [describe_ground(edition.procedure, code, language) for code, holds in results.items() if holds]
+        calculator = create_calculator(answers, decided=edition.act.get_local_date(work.now))
+        return list(describe_holding_grounds(calculator, language).values())
 
     return [describe(facts) if facts else [] for facts in cases]

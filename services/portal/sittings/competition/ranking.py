@@ -28,10 +28,7 @@ async def close_ranking_page(visit: PortalRequestContext) -> Response:
     silent = [str(member) for member in submitted.getlist("silent")]
     try:
         await visit.api.send_request(
-            "POST",
-            f"{SITTINGS_API_PATH}/{sitting_id}/ranking",
-            headers,
-            json={"silent": silent},
+            "POST", f"{SITTINGS_API_PATH}/{sitting_id}/ranking", headers, json={"silent": silent}
         )
     except ApiError as refused:
         if refused.status == 401:
