@@ -33,7 +33,7 @@ async def case(counter):
 async def test_revocation_is_announced_once_with_its_reasons(case):
     [link] = [one for one in await case.applicant.get(f"{case.path}/papers") if one["kind"] == "grant-announcement"]
     text = extract_pdf_text((await case.applicant.file(link["href"]))[1])
-    assert all(part in text for part in ("об отмене назначенного", REASONS["reasons"], "срок для возражения")), text
+    assert all(part in text for part in ("об отмене назначенного", REASONS["reasons"], "Срок для возражения")), text
     repeated = await send_refused(case.head, f"{case.path}/revocation/announcement", REASONS)
     assert repeated == (409, "revocation-already-announced")
 
