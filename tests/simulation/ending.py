@@ -5,6 +5,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
+from shared.case.money.recalculations import get_current_benefit
+from shared.contracts.commission import ApplicationDecided
 from tests.simulation.acts import PROVIDER
 from tests.simulation.hand_overs import fetch_hand_overs
 from tests.simulation.invariants import audit
@@ -38,6 +40,7 @@ class Ending:
 
     def __post_init__(self) -> None:
         self.world, self.progress = self.player.world, Progress(self.player)
+        self.benefit_to_propose: dict[str, str] = {}
 
     async def finish(self) -> None:
         await self.player.settle()
@@ -69,6 +72,7 @@ class Ending:
             if (waits := waits + 1) > MAX_WAITS_PER_CASE:
                 break
             if waits % WAITS_BEFORE_CONVENING_AGAIN == 0:
+                await self._send_back_other_benefit(case)
                 await self._clear_agendas(case.kind)
             elif waits > WAITS_BEFORE_CONVENING_AGAIN:
                 await self._name_executor(case.kind, OFFICIALS[waits % len(OFFICIALS)])
@@ -105,6 +109,16 @@ class Ending:
         for case in [case async for case in self._iter_unfinished_cases() if case.kind == kind]:
             await self.player.play(Move("name-executor", at=f"intake {case.name}", enter=enter))
 
+    async def _send_back_other_benefit(self, case: KnownCase) -> None:
+        """A successor cannot be refused, so the body must propose the cancelled benefit if its choice was given already."""
+        earlier = [await self.world.load(one) for one in self.world.chains[case.name[0]] if one is not case]
+        held = next(filter(None, map(get_current_benefit, reversed(earlier))), None)
+        vote = (await self.world.load(case)).get_latest_event(ApplicationDecided)
+        if held and vote and vote.gives and vote.gives.what != held.what:
+            self.benefit_to_propose[case.name] = held.what
+            for official in OFFICIALS:
+                await self._do(await self.progress.find_command(official, f"commission {case.name}", ("send-back",)))
+
     async def _clear_agendas(self, kind: str) -> None:
         """Start again at one new sitting. The old one may lack a quorum, or have only a part of a call's applications.
 
@@ -122,6 +136,8 @@ class Ending:
 
     async def _do(self, step: Step | None) -> bool:
         """Run the command with plain inputs, or else with any that it accepts."""
+        if step and step[0].do == "propose-help" and (what := self.benefit_to_propose.get(step[0].item)):
+            step = replace(step[0], enter={"what": what}), step[1]
         if step is None or await self.player.play(*step):
             return step is not None
         enter = await self.player.find_accepted_input(*step)
