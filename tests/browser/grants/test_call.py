@@ -284,8 +284,7 @@ async def see_payment_in_cabinet(department: Department, winner: Project) -> Non
     first_card = page.read("main section")
     assert first_card.startswith("Paid: 1 000 000 ₸ 28 April Hand in the report"), first_card
     assert len(page.select("[data-command=hand-in-report]")) == 1
-    assert not page.select("[data-obligation]") + page.select(".notice.late")
-    assert "Done late. It was due on 27 April" in page.read("details .way")
+    assert not page.select("[data-obligation]")
 
 
 async def enter_report(department: Department, project: Project, unspent: int) -> None:

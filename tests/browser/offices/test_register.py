@@ -62,3 +62,12 @@ async def test_lateness_is_shown_in_the_queue_and_stays_on_the_case(
     assert "Выполнено с опозданием. Срок истёк 25 ноября" in page.read(".way .done.late")
     await page.goto(f"/cases/{cases['granted'].application}")
     assert "Дело завершено с нарушением срока" in page.read(".notice.late")
+
+
+async def test_applicant_finds_a_past_delay_only_among_the_steps(cases: Cases, visitors: Visitors) -> None:
+    case = cases["granted"]
+    await case.get_applicant_client()
+    visitors.numbers["recipient"] = case.applicant.number
+    page = await visitors.open_plain("recipient", f"/cases/{case.application}", "ru")
+    assert not page.select(".notice.late")
+    assert "Выполнено с опозданием" in page.read("details .way")

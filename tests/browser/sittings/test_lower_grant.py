@@ -31,7 +31,7 @@ async def test_entrepreneur_receives_three_of_five_million_and_the_next_request_
 ) -> None:
     case = await start_sitting_on_request(installation, "5000000.00")
     try:
-        page = await visitors.open_plain("head", "/overview", "ru")
+        page = await visitors.open_plain("head", "/budgets/karaganda-region", "ru")
         await page.follow("a[href='/budgets/karaganda-region/set-budget?item=2019']")
         await page.submit({"amount": "4 000 000"})
         page = await visitors.open_plain("secretary", f"/cases/{case.application}", "ru")
