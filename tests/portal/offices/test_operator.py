@@ -16,7 +16,8 @@ from services.portal.offices.operator.bodies import (
 from services.portal.offices.operator.causes import group_events_by_cause
 from services.portal.offices.operator.people import find_roles_with_no_user
 from services.portal.offices.operator.trace import build_causal_chain
-from tests.portal.stubs import HEALTHY_SYSTEM_RESPONSES, fake_token, portal_browser, stub_api
+from tests.browser.plain_page import parse_html, read_text, select_elements
+from tests.portal.stubs import HEALTHY_SYSTEM_RESPONSES, NAMES, fake_token, portal_browser, stub_api
 
 ACCOUNT = "0f8fad5b-d9cb-469f-a165-70867728950e"
 TRACE = "4bf92f3577b34da6a3ce929d0e0e4736"
@@ -246,6 +247,21 @@ async def test_system_page_names_the_agencies_that_get_no_events():
     text = (await operator.get("/system", headers={"Accept-Language": "en"})).text
     assert re.findall(r'href="/agencies/(\w+)"', text) == ["paused", "failing"]
     assert "Needs attention: 2" in text
+
+
+async def test_system_page_counts_every_warning():
+    """The backup is missing, the act has no call, and its office has no address and lacks two policies."""
+    procedure = {"code": "abai-2027/ideas", "provider": "abai", "short": NAMES, "provider_title": NAMES, "calls": []}
+    policy = {"provider": "abai", "provider_title": NAMES, "is_provider_active": True, "is_recommended": True}
+    responses = {
+        "acts": [{"procedures": [procedure | {"in_force": True, "interval": {}}], "figures": []}],
+        "offices": [{"office": "abai", "title": "Абай", "address": None}],
+        "policies": [policy | {"title": title, "on": False} for title in ("Four eyes", "Hearing")],
+    }
+    operator = portal_browser(stub_api(**HEALTHY_SYSTEM_RESPONSES | responses)[0], session=fake_token(role="operator"))
+    page = parse_html((await operator.get("/system?lang=en")).text)
+    assert len(select_elements(page, "#warnings tr")) == 4
+    assert read_text(select_elements(page, ".now h2")[0]) == "Needs attention: 4"
 
 
 async def test_system_page_shows_an_unreachable_service():
