@@ -6,11 +6,12 @@ sets a new password. The installation code creates the first operator.
 
 from collections.abc import Mapping
 
-from starlette.responses import Response
+from starlette.responses import RedirectResponse, Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.identity.second_factor import SETTINGS_PAGE_PATH, begin_enrolment
 from services.portal.login import log_in
-from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
+from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalRequestContext
 from shared.texts.pasted import remove_separators_from_pasted_number
 
 ACCOUNTS_PATH = f"{INTAKE_API_PATH}/accounts"
@@ -28,8 +29,22 @@ async def choose_password_page(visit: PortalRequestContext) -> Response:
 
 async def create_first_operator_page(visit: PortalRequestContext) -> Response:
     """Create the first operator account. A new installation starts with this page."""
+    if "operator" in visit.roles:  # The set-up of the second factor was reloaded.
+        return visit.redirect(SETTINGS_PAGE_PATH)
+    path = f"{INTAKE_API_PATH}/installation/operator"
     fields = {"code": "installation-code", "number": "number", "name": "name"}
-    return await _handle_one_time_code_form(visit, f"{INTAKE_API_PATH}/installation/operator", "first-operator", fields)
+    return await _handle_one_time_code_form(visit, path, "first-operator", fields, _log_in_and_offer_second_factor)
+
+
+async def _log_in_and_offer_second_factor(visit: PortalRequestContext) -> Response:
+    """The first act switches on `strong-login`, which would end a session that has only a password behind it.
+
+    The session starts first, so an operator who leaves the set-up stays logged in, and the password still works.
+    """
+    response = await log_in(visit)
+    if not isinstance(response, RedirectResponse):
+        return response
+    return await begin_enrolment(visit, {"password": (await visit.read_form())["password"]}, to="/")
 
 
 async def is_new_installation(visit: PortalRequestContext) -> bool:
@@ -44,9 +59,9 @@ async def is_new_installation(visit: PortalRequestContext) -> bool:
 
 
 async def _handle_one_time_code_form(
-    visit: PortalRequestContext, path: str, title: str, fields: Mapping[str, str]
+    visit: PortalRequestContext, path: str, title: str, fields: Mapping[str, str], enter: PageHandler = log_in
 ) -> Response:
-    """Show or submit a form with `fields` and a new password. On success, log the user in and go on to `to`."""
+    """Show or submit a form with `fields` and a new password. On success, `enter` logs the user in."""
     if visit.request.method != "POST":
         onward = {"to": visit.request.query_params.get("to", "/")}
         return visit.render_page("with_code.html", title=title, lines=fields, given=onward)
@@ -61,7 +76,7 @@ async def _handle_one_time_code_form(
         return visit.render_page(
             "with_code.html", problem.status, title=title, lines=fields, given=values, problem=details
         )
-    return await log_in(visit)
+    return await enter(visit)
 
 
 async def issue_password_reset_code(visit: PortalRequestContext) -> Response:

@@ -683,12 +683,15 @@ async def test_new_installation_starts_with_the_first_operator_page():
         operator={"id": "a1"},
         sessions={"token": fake_token(role="operator"), "renewal": "r"},
         me={"name": "Асель"},
+        tickets={"ticket": "t"},
+        enrolments={"secret": "ABCDEFGH", "qr_code": "data:,", "uri": "otpauth://totp/x"},
     )
     visitor = portal_browser(api)
     assert (await visitor.get("/")).headers["location"] == "/operator"
     form = {"code": "7K3QD-M0XRT-9AB", "number": "1", "name": "Асель", "password": "2", "key": "k"}
     response = await visitor.post("/operator", data=form)
-    assert (response.status_code, response.headers["location"]) == (303, "/")
+    assert "ABCD EFGH" in response.text
+    assert (await visitor.post("/operator", data=form)).headers["location"] == "/account/second-factor"
     assert ("POST", "/api/intake/v1/installation/operator") in [(method, path) for method, path, _ in requests]
 
 
