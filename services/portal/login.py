@@ -15,9 +15,9 @@ from services.portal.form_signing import ForgedForm
 from services.portal.form_types import SubmittedForm
 from services.portal.identity.account import CONTACT_FORM_INPUT, show_contact_form_after_login
 from services.portal.identity.second_factor import render_second_factor_step
-from services.portal.offices.contacts import OFFICE_CODE_INPUT_NAME, show_office_form_after_login
 from services.portal.offices.selection.pages import SELECTION_FORM_INPUT, show_selection_again
 from services.portal.regulations.estimate import APPLY_INPUT_NAME, apply_with_estimate
+from services.portal.regulations.region.contacts import OFFICE_CODE_INPUT_NAME, show_office_form_after_login
 from services.portal.regulations.region.pages import (
     SIGNED_FORM_STATE_INPUT_NAME,
     restore_regional_values_form_after_login,

@@ -42,7 +42,6 @@ from services.portal.identity import second_factor
 from services.portal.identity.account import account_page
 from services.portal.identity.logs.disclosures import disclosures_page
 from services.portal.login import log_in, log_out
-from services.portal.offices import contacts as offices
 from services.portal.offices.imports import pages as imports
 from services.portal.offices.new_year import pages as new_year
 from services.portal.offices.operator import pages as operator
@@ -55,6 +54,7 @@ from services.portal.payments import pages as payments
 from services.portal.regulations.catalogue import catalogue_page, expired_services_page, public_service_page
 from services.portal.regulations.diagrams import pages as diagrams
 from services.portal.regulations.estimate import estimate_page
+from services.portal.regulations.region import contacts as offices
 from services.portal.regulations.region import pages as region
 from services.portal.session import clear_session, renew_session, serve_page_with_current_token
 from services.portal.sittings import letters

@@ -303,6 +303,7 @@ estimate-apply-how:
   ru: Ответы, которые нужны и в заявлении, перейдут в его черновик.
   en: The answers that the application asks for too are copied into its draft.
 values-terms: {kk: "Мерзімдер", ru: "Сроки", en: "Time limits"}
+values-terms-open: {kk: "Мерзімдерді салыстыру және өзгерту ({0})", ru: "Сверить и изменить сроки ({0})", en: "Compare and change the time limits ({0})"}
 values-requisites: {kk: "Деректемелер", ru: "Реквизиты", en: "Requisites"}
 values-requisites-how: {kk: "Олар шарттар мен хаттарда басылады.", ru: "Их печатают в договорах и письмах.", en: "They are printed in contracts and letters."}
 value-complaints-how:
@@ -343,6 +344,10 @@ values-from-day:
   ru: "Изменения действуют для заявлений, принятых {0} и позже. Уже зарегистрированные дела закончатся по-прежнему. Реквизиты меняются сразу."
   en: "The changes apply to applications received from {0}. Cases that are already registered keep their values. Requisites change at once."
 act-introduced: {kk: "Актіңіз жарияланды", ru: "Ваш акт опубликован", en: "Your act is published"}
+act-introduced-without-contacts:
+  kk: Актіңіз жарияланды, бірақ мекеменің байланыс деректері сақталмады.
+  ru: Ваш акт опубликован, но контакты учреждения не сохранены.
+  en: Your act is published, but the office's contacts are not saved.
 values-amended: {kk: "Өзгерістер жарияланды", ru: "Изменения опубликованы", en: "The changes are published"}
 act-file-notes: {kk: "Файлдарды түзететін адамға", ru: "Тому, кто правит файлы", en: "For whoever edits the files"}
 act-file-remarks: {kk: "Файлдардағы ескертулер ({0})", ru: "Замечания к файлам ({0})", en: "Notes on the files ({0})"}
@@ -435,6 +440,10 @@ value-new: {kk: "Жаңа жол", ru: "Новая строка", en: "New entry
 value-bin: {kk: "БСН", ru: "БИН", en: "BIN"}
 value-signatory: {kk: "Кім қол қояды (аты-жөні)", ru: "Кто подписывает (ФИО)", en: "Who signs (full name)"}
 value-address: {kk: "Заңды мекенжайы", ru: "Юридический адрес", en: "Legal address"}
+value-contacts-how:
+  kk: Өтініш берушілер телефонды, қабылдау уақытын және жоғарыдағы мекенжайды көреді. Оларды кейін мекеменің байланыс деректерінде өзгертуге болады.
+  ru: Заявители увидят телефон, часы приёма и указанный выше адрес. Позже их можно изменить в контактах учреждения.
+  en: Applicants will see the telephone, the opening hours and the address above. You can change them later in the office's contacts.
 value-account: {kk: "Банк және шот", ru: "Банк и счёт", en: "Bank and account"}
 value-was: {kk: "Бұрын: {0}", ru: "Было: {0}", en: "Before: {0}"}
 value-added: {kk: "Жаңадан қосылды", ru: "Добавлено вами", en: "Added by you"}

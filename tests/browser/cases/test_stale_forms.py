@@ -105,7 +105,7 @@ FORM_PATTERN = re.compile(r'<form[^>]*method="post".*?</form>|ui\.panel\("form".
 INPUT_OR_MACRO_PATTERN = re.compile(r'<input(?! type="hidden")|<select|<textarea|\{\{ (?!t\(|say\.)[\w.]+\(|\{% call')
 SCENARIOS_BY_TEMPLATE = {
     "command.html": (open_roles, open_registration),
-    "offices/contacts/office.html": (open_office,),
+    "regulations/region/contacts/office.html": (open_office,),
     "identity/account.html": (open_account,),
     "agencies/form.html": (open_agency,),
     "regulations/region/values.html": (open_values,),

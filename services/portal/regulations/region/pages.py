@@ -4,6 +4,7 @@ It is used to introduce an act in a region, and to amend the act later. A submit
 again with the changes and their amounts in tenge. Only exactly the checked values can then be published.
 """
 
+import asyncio
 import json
 from dataclasses import dataclass, field
 from hashlib import sha256
@@ -25,6 +26,7 @@ from services.portal.command_sending import command_form_page
 from services.portal.form_types import FormValues, SubmittedForm
 from services.portal.forms import build_form_fields, build_request_body
 from services.portal.regulations.region import contract, value_form
+from services.portal.regulations.region.contacts import lacks_contacts, save_contacts_of_new_act
 from services.portal.regulations.region.stale_values import list_shown_values, merge_present_values
 from services.portal.regulations.region.value_form import Inputs, select_inputs_by_name_prefix
 from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM
@@ -36,6 +38,8 @@ SIGNED_FORM_STATE_INPUT_NAME = "values-of"
 
 The state names the act and the procedures being edited, and holds the input from the form's first page.
 """
+CONTACTS_INPUT_PREFIX = "_contacts"
+"""Stands in place of a procedure's code in the inputs for the provider's contacts, which are no values of the act."""
 EXPAND_BUTTON_NAME = "open"
 """The name of the buttons that expand a row or add a new one. A button's value is the id of the row or list."""
 
@@ -170,7 +174,32 @@ async def _handle_regional_values_form(visit: PortalRequestContext, submitted: S
             raise
         return await _render_regional_values_page(visit, subject, typed, problem)
     message = visit.translate("act-introduced" if "takeover" in subject else "values-amended")
-    return visit.redirect_with_message(message, f"/acts/{result['id'].partition('/')[0]}", after=result["after"])
+    act = result["id"].partition("/")[0]
+    if contacts := _read_contacts(subject, typed):
+        try:
+            if refused := await save_contacts_of_new_act(visit, act, contacts, f"{subject['key']}:contacts"):
+                return refused
+        except ApiError:
+            message = visit.translate("act-introduced-without-contacts")
+    return visit.redirect_with_message(message, f"/acts/{act}", after=result["after"])
+
+
+def _read_contacts(subject: FormState, typed: Inputs) -> Inputs:
+    """Return the inputs of the contacts' form, if any was typed here. The address is that of the provider's requisites."""
+    contacts = select_inputs_by_name_prefix(typed, CONTACTS_INPUT_PREFIX)
+    if "takeover" not in subject or not any(contacts.values()):
+        return {}
+    return contacts | {"address.ru": typed.get(f"{subject['codes'][0]}/requisites/provider/address", "")}
+
+
+async def _fetch_first_act_context(visit: PortalRequestContext, takeover: FormValues) -> dict[str, bool]:
+    """Find out whether the page must ask for the provider's contacts, and whether publishing may end the session."""
+    asks_contacts, factor = await asyncio.gather(
+        lacks_contacts(visit, takeover["name"].values()),
+        visit.api.read("/api/intake/v1/accounts/me/second-factor"),
+    )
+    is_factor_new = "strong-login" in takeover.get("policies", ()) and not (factor["enrolled"] or factor["required"])
+    return {"asks_contacts": asks_contacts, "may_end_session": is_factor_new}
 
 
 async def _render_form_to_copy_act_for_region(
@@ -234,6 +263,8 @@ async def _render_regional_values_page(
         opened=typed.get(EXPAND_BUTTON_NAME),
         new_code=f"own-{uuid4().hex[:6]}",
         problem=problem and visit.describe_error(problem),
+        contacts=select_inputs_by_name_prefix(typed, CONTACTS_INPUT_PREFIX),
+        **(await _fetch_first_act_context(visit, subject["takeover"]) if "takeover" in subject else {}),
     )
 
 

@@ -1,6 +1,6 @@
 """The pages on which a head or the operator enters an office's address, hours and telephone."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Final
 
 from starlette.responses import Response
@@ -25,7 +25,7 @@ async def office_list_page(visit: PortalRequestContext) -> Response:
     offices = await _fetch_editable_offices(visit)
     if len(offices) == 1:
         return visit.redirect(f"/offices/{offices[0]['office']}")
-    return visit.render_page("offices/contacts/offices.html", offices=offices)
+    return visit.render_page("regulations/region/contacts/offices.html", offices=offices)
 
 
 async def office_page(visit: PortalRequestContext) -> Response:
@@ -51,6 +51,29 @@ async def show_office_form_after_login(visit: PortalRequestContext, kept: Submit
     code = visit.signer.verify(visit.account_id, typed[OFFICE_CODE_INPUT_NAME])["office"]
     office = await _fetch_editable_office(visit, code)
     return _render_office_form(visit, office, _merge_present_values(visit, office, typed))
+
+
+async def lacks_contacts(visit: PortalRequestContext, titles: Collection[str]) -> bool:
+    """Find the office by its title, because a new act's provider has no code until the act is published."""
+    offices = await visit.api.read("/api/intake/v1/offices")
+    return not any(office["title"] in titles and office["address"] for office in offices)
+
+
+async def save_contacts_of_new_act(
+    visit: PortalRequestContext, act: str, contacts: Mapping[str, str], key: str
+) -> Response | None:
+    """Save the contacts of the act's provider, and keep its other details. If they are refused, return their own form."""
+    [procedures] = [one["procedures"] for one in await visit.api.read("/api/intake/v1/acts") if one["code"] == act]
+    provider = procedures[0]["provider"]
+    office = await _fetch_editable_office(visit, provider)
+    stored = _build_initial_office_form_values(office)
+    typed = {name: text for name, text in stored.items() if not name.startswith(("address.", "hours."))} | {**contacts}
+    path, body = f"{INTAKE_API_PATH}/offices/{provider}/details", _build_office_request_body(typed, office)
+    try:
+        await visit.api.send_command("PUT", path, key, json=body)
+    except ApiError as error:
+        return _render_office_form(visit, office, typed, visit.describe_error(error), is_act_new=True)
+    return None
 
 
 def _merge_present_values(
@@ -90,6 +113,8 @@ def _render_office_form(
     typed: Mapping[str, str],
     problem: Problem | None = None,
     status: int = 200,
+    *,
+    is_act_new: bool = False,
 ) -> Response:
     wrong = {
         _get_input_group_of_error(error["pointer"]): ". ".join(dict.fromkeys((error["what"], error["how"]))).rstrip(
@@ -100,7 +125,15 @@ def _render_office_form(
     shown = _build_initial_office_form_values(office)
     seal = visit.signer.sign(visit.account_id, {"office": office["office"], "shown": shown})
     return visit.render_page(
-        "offices/contacts/office.html", status, office=office, typed=typed, problem=problem, wrong=wrong, seal=seal
+        "regulations/region/contacts/office.html",
+        status,
+        office=office,
+        typed=typed,
+        problem=problem,
+        wrong=wrong,
+        seal=seal,
+        is_act_new=is_act_new,
+        has_own_eligibility=any(text for name, text in typed.items() if name.startswith(ELIGIBILITY_INPUT_NAME_PREFIX)),
     )
 
 
