@@ -31,4 +31,8 @@ ceiling-tenge: {kk: "Ең көбі {most} теңге.", ru: "Не больше {
 ceiling-both: {kk: "Ең көбі {most} теңге ({count} АЕК).", ru: "Не больше {most} тенге ({count} МРП).", en: "At most {most} tenge ({count} MCI)."}
 ceiling-mci: {kk: "Ең көбі {count} АЕК.", ru: "Не больше {count} МРП.", en: "At most {count} MCI."}
 ceiling-calculated: {kk: "Соманың шегі өтініш бойынша есептеледі.", ru: "Предел суммы рассчитывается по заявлению.", en: "The sum's ceiling is calculated from the application."}
+sum-may-be-empty:
+  kk: Толтырмасаңыз, мүмкін болатын ең көп сома сұралады.
+  ru: Если не заполнить, будет запрошена наибольшая возможная сумма.
+  en: If you leave this empty, the application asks for the largest sum possible.
 proposed-sum: {kk: "{sum} теңге беру ұсынылады", ru: "Предлагается выделить {sum} тенге", en: "It is proposed to grant {sum} tenge"}

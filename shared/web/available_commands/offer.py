@@ -44,6 +44,7 @@ class CandidateCommand:
     - `shares_dry_run`: the dry run has the same result for all candidates of this name, so only the first is tried.
     - `caution`: a reason for pages not to offer the command, although its route accepts it for existing clients.
     - `version`: the version of the record that the form shows, if the route checks If-Match against it.
+    - `followed_by`: the name of a command that this one opens, for the same role and with nothing to fill in.
     """
 
     name: str
@@ -69,6 +70,7 @@ class CandidateCommand:
     required_fields: tuple[str, ...] = ()
     title: str | None = None
     version: int | None = None
+    followed_by: str | None = None
     body_rules: Mapping[str, Any] = field(default_factory=dict)
 
 

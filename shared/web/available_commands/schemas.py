@@ -121,6 +121,11 @@ class AvailableCommandResponse(BaseModel):
     caution: CommandBlockedReason | None = Field(
         None, description="Why a frontend should hold the command back, although the route accepts it"
     )
+    followed_by: str | None = Field(
+        None,
+        description="The name of a command that this one opens for the same role, and that needs no input. A frontend may "
+        "offer to send both",
+    )
     says: list[CommandConfirmationValue] = Field(description="What the user agrees to; show it before submitting")
     papers: list[PrintableDocumentListItem] = Field(
         description="The documents that the command signs, as they are printed"
@@ -151,6 +156,7 @@ def build_available_command_response(
         step=offer.step or describe_open_step(offer.step_kind, offer.item, cases, language),
         blocked=_describe_why_command_is_blocked(blocker, language) if blocker else None,
         caution=_describe_why_command_is_blocked(offer.caution, language) if offer.caution else None,
+        followed_by=offer.followed_by,
         says=format_confirmation_values(offer.name, offer.summary_values, language),
         papers=[build_document_list_item(kind, href, language) for kind, href in offer.documents_to_sign],
     )

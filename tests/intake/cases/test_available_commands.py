@@ -9,6 +9,7 @@ from services.intake.main import publish_editions
 from shared.contracts.canonical import canonical
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.procedure.editions import load_all_editions, parse_edition
+from tests.intake.cases.sample_requests import INNOVATION_PROCEDURE
 from tests.intake.intake_client import BIN, IDEAS_PROCEDURE, OTHER_IIN, PROVIDER, SAMPLE_PDF, IntakeClient, package_body
 
 EXECUTOR_GRANT = AccountRoleGrant(role=Role.EXECUTOR, provider=PROVIDER)
@@ -110,3 +111,19 @@ async def test_only_officials_can_state_an_earlier_time_for_a_withdrawal(counter
     ]
     assert time_fields[0]["title"] == "When it really happened"
     assert time_fields[1] == {"const": None}
+
+
+@pytest.mark.parametrize(("is_scanned", "followed_by"), [(True, "send-materials"), (False, None)])
+async def test_admission_is_followed_by_sending_only_if_no_scan_is_missing(
+    counter: IntakeClient, is_scanned: bool, followed_by: str | None
+) -> None:
+    service = (await counter.get(f"/procedures/{INNOVATION_PROCEDURE}")).json()
+    provider, scan = service["provider"], {"digest": (await counter.upload(SAMPLE_PDF)).json()["id"]}
+    first, *others = [d["code"] for d in service["procedure"]["documents"] if d.get("required", True)]
+    documents = [{"code": first, **(scan if is_scanned else {"sheets": 1})}, *({"code": c, **scan} for c in others)]
+    body = package_body(procedure=INNOVATION_PROCEDURE, documents=documents)
+    path = f"/applications/{(await counter.post('/applications', body, provider=provider)).json()['id']}"
+    executor = await counter.create_official(OTHER_IIN, AccountRoleGrant(role=Role.EXECUTOR, provider=provider))
+    await counter.post(f"{path}/executor", {"executor": str(executor)}, Role.HEAD, provider=provider)
+    commands = (await counter.get(f"{path}/commands", Role.EXECUTOR, provider=provider, account=executor)).json()
+    assert [command["followed_by"] for command in commands if command["name"] == "admit"] == [followed_by]

@@ -26,6 +26,7 @@ from services.intake.cases.application.counter import (
     list_registering_office_codes,
     list_role_scopes_for_office,
 )
+from services.intake.cases.application.default_sum import make_sum_optional
 from services.intake.cases.application.details import ADDRESS_FORM_SCHEMA, EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
 from services.intake.cases.application.fee import build_warning_if_fee_payment_unconfirmed
 from services.intake.cases.application.refusals import SameDocumentsAlreadyFiled
@@ -123,8 +124,22 @@ def _iter_admit_and_refuse_commands(
     step = case.get_current_step("check").code
     admit = add_answers_of_step(admit, case, step, language)
     refuse = add_answers_of_step(refuse, case, step, language, name="field_answers", may_be_missing=True)
+    admit = replace(admit, followed_by="send-materials" if _can_send_after_admission(case) else None)
     yield add_checklist_to_form(admit, case, language, is_required=True)
     yield add_checklist_to_form(refuse, case, language, is_required=False)
+
+
+def _can_send_after_admission(case: Case) -> bool:
+    """Return whether sending waits only for the check, is the same post's step, and needs no further scans."""
+    if not case.get_steps_of_kind("send"):
+        return False
+    check, send = case.get_current_step("check"), case.get_current_step("send")
+    return (
+        [(one.step, one.outcome) for one in send.after] == [(check.code, "admitted")]
+        and (send.role, send.office) == (check.role, check.office)
+        and not send.may_be_skipped
+        and all(document.digest for document in corrections.get_current_application_documents(case))
+    )
 
 
 def _build_send_materials_command(case: Case, language: Language) -> CandidateCommand:
@@ -262,7 +277,7 @@ def build_register_application_command(
     codes, required = [d.code for d in procedure.documents], list_documents_always_required(procedure)
     unit, counter = _list_settlement_and_counter_choices(edition, caller, language)
     household, pays = needs_household_data(procedure), pays_money_to_applicant(procedure)
-    project = build_application_form_schema(edition, language)
+    project = make_sum_optional(build_application_form_schema(edition, language), edition, language)
     documents = list_document_options(edition, language, codes, required)
     benefits = _get_benefit_titles_for_recipient_lists(edition, language)
     optional_choices = {"unit": unit, "counter": counter, "what": benefits}

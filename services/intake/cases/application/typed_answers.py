@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property, partial
 
+from services.intake.cases.application.default_sum import calculate_default_sum, has_default_sum
 from shared.procedure.act import RegulationEdition
 from shared.procedure.answers import CalculatorFactory, CheckedAnswers, check_answers
 from shared.procedure.calculator import Calculator
@@ -25,15 +26,21 @@ class ApplicantAnswers:
 
     @cached_property
     def plain(self) -> dict[str, str]:
+        """The answers to the plain fields, with the default for a requested sum that was left out."""
         form = self.edition.procedure.form
-        return {name: text for name, text in self.written.items() if not form.is_typed_path(name)}
+        plain = {name: text for name, text in self.written.items() if not form.is_typed_path(name)}
+        return plain | {"amount": self.default_sum} if not plain.get("amount") and self.default_sum else plain
+
+    @cached_property
+    def default_sum(self) -> str | None:
+        return calculate_default_sum(self.calculator) if has_default_sum(self.edition) else None
 
     @cached_property
     def typed(self) -> CheckedAnswers:
         procedure = self.edition.procedure
         if not procedure.form.fields:
             return CheckedAnswers()
-        written = {path: text for path, text in self.written.items() if path not in self.plain}
+        written = {path: text for path, text in self.written.items() if procedure.form.is_typed_path(path)}
         return check_answers(procedure, written, self.create_calculator, steps={None}, earlier=self.known)
 
     @property

@@ -17,6 +17,7 @@ from services.intake.cases.application.body_rules import (
     build_form_answers_rules,
 )
 from services.intake.cases.application.consent import build_data_consent_checkbox_schema
+from services.intake.cases.application.default_sum import make_sum_optional
 from services.intake.cases.application.details import ADDRESS_FORM_SCHEMA, EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
 from services.intake.cases.application.submission import PORTAL_CHANNEL
 from services.intake.cases.draft import api, handlers
@@ -90,10 +91,11 @@ def _build_form_answers_command(
 ) -> CandidateCommand:
     """If it `has_members`, they are named in the rows that hold their answers."""
     content = draft.content
-    project = prefill_schema_defaults(
-        build_application_form_schema(draft.edition, language, () if has_members else draft.household_names),
-        content.project or content.suggested.get("project"),
-    )
+    form = build_application_form_schema(draft.edition, language, () if has_members else draft.household_names)
+    answers = dict(content.project or content.suggested.get("project") or {})
+    if answers.get("amount") == draft.answers.default_sum:  # Left empty, it follows the changed answers.
+        answers.pop("amount", None)
+    project = prefill_schema_defaults(make_sum_optional(form, draft.edition, language), answers)
     suggested = [] if content.project else content.suggested.get("applicant", {}).get("household", [])
     return CandidateCommand(
         "give-project",
