@@ -916,6 +916,7 @@ class AvailableCommandResponse(TypedDict):
     step: WebAvailableCommandsStepShown | None
     blocked: CommandBlockedReason | None
     caution: CommandBlockedReason | None
+    followed_by: str | None
     says: list[CommandConfirmationValue]
     papers: list[PrintableDocumentListItem]
 
@@ -3146,6 +3147,12 @@ class OfficeDetailsResponse(TypedDict):
     head_post: str | None
     eligibility: dict[str, str]
     translations: OfficeTranslationsResponse | None
+
+
+@final
+class AccountSelectOption(TypedDict):
+    const: str
+    title: str
 
 
 @final
@@ -5701,6 +5708,8 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/intake/v1/offices/{office}/details"], /, *, office: PathValue) -> OfficeDetailsResponse: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/officials/names"], /, *, account: QueryValue) -> list[Official]: ...
+        @overload
+        async def read(self, route: Literal["/api/intake/v1/people"], /, *, role: QueryValue, provider: QueryValue) -> list[AccountSelectOption]: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/policies"], /) -> list[ProviderPolicyResponse]: ...
         @overload

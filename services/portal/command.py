@@ -22,6 +22,7 @@ from services.portal.expertise.forms import (
     FORM_TEMPLATE_BY_COMMAND,
     fetch_institute_form_context,
 )
+from services.portal.expertise.sole_expert import add_conclusion_to_opinion
 from services.portal.form_types import JsonSchema, SubmittedForm
 from services.portal.forms import (
     FormField,
@@ -33,6 +34,7 @@ from services.portal.forms import (
     list_all_fields,
     restore_submitted_values,
 )
+from services.portal.offices.operator.seats import add_seats_to_new_body
 from services.portal.resource_commands import fetch_resource_commands
 from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.typed_fields import lay_out_typed_fields
@@ -40,6 +42,8 @@ from services.portal.visit import PortalRequestContext
 from shared.texts.commands import get_command_placement
 
 PROTOCOL_SIGNING_COMMANDS = ("sign-protocol", "approve-protocol", "add-dissent")
+FORM_EXTENSION_BY_COMMAND = {"opine": add_conclusion_to_opinion, "form-body": add_seats_to_new_body}
+"""Each adds what the form's further commands need. `SENDER_BY_COMMAND` in `command_sending.py` sends them."""
 
 
 class CommandWithForm(TypedDict):
@@ -114,7 +118,9 @@ async def _find_command(
     else:
         page_path = visit.request.url.path.rpartition(f"/{params['command']}")[0]
         commands = await fetch_resource_commands(visit.api, page_path, item)
-    return next((c for c in commands if c["name"] == name and item in (None, c["item"])), None)
+    offer = next((c for c in commands if c["name"] == name and item in (None, c["item"])), None)
+    extend = FORM_EXTENSION_BY_COMMAND.get(name)
+    return await extend(visit, offer) if offer and extend else offer
 
 
 async def prepare_command_form(visit: PortalRequestContext, offer: CommandWithForm) -> PreparedForm:

@@ -1,7 +1,7 @@
 """Sends a command's form. The command runs only once, even if the user presses the button several times."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
@@ -11,7 +11,8 @@ from starlette.responses import JSONResponse, Response
 from services.portal import eds, session
 from services.portal.api_client import ApiError, none_if_forbidden_or_not_found, none_if_unavailable
 from services.portal.api_types import AvailableCommandResponse, CommandResult, RequestFieldError
-from services.portal.attachments import copy_files_from_other_case, encode_command_body, upload_chosen_files
+from services.portal.attachments import copy_files_from_other_case, upload_chosen_files
+from services.portal.cases.admission import SEND_TOO_BUTTON_NAME, admit
 from services.portal.cases.incomplete.prefill import prefill_missing_documents_form
 from services.portal.cases.known_applicant import (
     FILLED_INPUT_NAME,
@@ -26,6 +27,7 @@ from services.portal.expertise.forms import (
     is_draft_unchanged,
     keep_draft,
 )
+from services.portal.expertise.sole_expert import give_opinion
 from services.portal.form_types import FormValue, SubmittedForm
 from services.portal.forms import (
     FormField,
@@ -35,6 +37,8 @@ from services.portal.forms import (
     list_emptied_fields,
     list_overlong_fields,
 )
+from services.portal.offices.operator.seats import form_body_with_seats
+from services.portal.sent_command import SentCommand
 from services.portal.stale_commands import describe_changed_fields, find_changed_fields, merge_changed_fields
 from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, ChangedInput
 from services.portal.stale_rows import MovedRows, find_moved_rows
@@ -74,6 +78,12 @@ REDIRECT_PATH_BY_COMMAND = {
     "discard-draft": "/",
 }
 """The page to open after each of these commands. Other commands return to the previous page."""
+SENDER_BY_COMMAND: dict[str, Callable[[SentCommand], Awaitable[CommandResult]]] = {
+    "admit": admit,
+    "opine": give_opinion,
+    "form-body": form_body_with_seats,
+}
+"""The forms that may send further commands."""
 
 
 class PresentForm(NamedTuple):
@@ -155,21 +165,15 @@ async def _send_form(
         body |= choose_registration_time(visit, offer, body, submitted)
     if is_draft:
         return await keep_draft(visit, offer["name"], body, submitted.get(DRAFT_DIGEST_INPUT, [None])[0])
+    version = None if dry_run else present.offer.get("version")
+    sent = SentCommand(visit, offer, submitted, body, dry_run, only_repeat=present.is_stale, version=version)
     try:
-        result = await visit.api.send_command(
-            offer["method"],
-            offer["href"],
-            submitted.get("key", [""])[0],
-            dry_run,
-            only_repeat=present.is_stale,
-            version=None if dry_run else present.offer.get("version"),
-            **encode_command_body(offer["media_type"], body),
-        )
+        result = await SENDER_BY_COMMAND.get(offer["name"], SentCommand.send)(sent)
     except ApiError as problem:
         if not problem.is_not_sent_before:
             raise
         return await _render_stale_form(visit, offer, present, submitted, back)
-    return JSONResponse({}) if dry_run else _respond_to_successful_command(visit, offer, result, back)
+    return JSONResponse({}) if dry_run else _respond_to_successful_command(sent, result, back)
 
 
 async def _render_unfinished_form(
@@ -207,7 +211,8 @@ async def _fetch_present_form(
 ) -> PresentForm:
     """Find no changes if the command is not offered any more. The API then refuses it, or repeats its result."""
     is_check = _get_dry_run_mode(visit) == DRY_RUN_MODE_BY_QUERY_PARAMETER["check"]
-    if is_check or not fields or await is_draft_unchanged(visit, offer["name"], submitted):
+    is_stored_for_signing = "conclusion_href" in offer and any(submitted.get("signature", ()))
+    if is_check or is_stored_for_signing or not fields or await is_draft_unchanged(visit, offer["name"], submitted):
         return PresentForm(offer)
     if (present := await none_if_unavailable(find_same_command(visit, offer))) is None:
         return PresentForm(offer)
@@ -265,14 +270,13 @@ async def _render_turn_away_form(
     return await render_command_form(visit, offer, prefill_missing_documents_form(register, submitted), back)
 
 
-def _respond_to_successful_command(
-    visit: PortalRequestContext, offer: AvailableCommandResponse, result: CommandResult, back: str
-) -> Response:
+def _respond_to_successful_command(sent: SentCommand, result: CommandResult, back: str) -> Response:
     """Redirect to the page that follows a successful command.
 
     If the result has a one-time code or remarks on an uploaded table, show the result instead, so that it stays out of
     URLs.
     """
+    visit, offer = sent.visit, sent.offer
     if "code" in result:  # Show a one-time code in the response body, never in a URL.
         return visit.render_page("offices/operator/code.html", code=result, says=offer["says"], back=back)
     if offer["name"] == "import-staff":
@@ -280,7 +284,7 @@ def _respond_to_successful_command(
     next_page = REDIRECT_PATH_BY_COMMAND.get(offer["name"], back).format_map({**visit.request.path_params, **result})
     parts = urlsplit(next_page)
     next_path, query = parts._replace(query="").geturl(), parts.query
-    message = _build_success_message(visit, offer, result)
+    message = _build_success_message(sent, result)
     next_query = {"after": result.get("after", ""), **QueryParams(query)}
     if result.get("remarks") or "stopped" in result:  # Names and a table's headings do not belong in a URL either.
         onward = f"{next_path}?{QueryParams(next_query)}"
@@ -288,11 +292,16 @@ def _respond_to_successful_command(
     return visit.redirect_with_message(message, next_path, **next_query)
 
 
-def _build_success_message(visit: PortalRequestContext, offer: AvailableCommandResponse, result: CommandResult) -> str:
+def _build_success_message(sent: SentCommand, result: CommandResult) -> str:
     """Return the message that tells the user that a command succeeded.
 
     For an uploaded table, it says how many organisations were imported.
     """
+    visit, offer = sent.visit, sent.offer
+    if SEND_TOO_BUTTON_NAME in sent.submitted:
+        return visit.translate("admitted-and-sent")
+    if "conclusion_href" in offer:
+        return visit.translate("sole-opinion-done")
     if any(line["format"] == "pending" for line in offer.get("says", ())):
         return visit.translate("passed-for-confirmation")
     if offer["name"] == "draw-pay-list" and not result.get("id"):

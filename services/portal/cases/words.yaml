@@ -189,11 +189,11 @@ on-paper-no:
   kk: Жоқ, бүгін тіркеледі. Сол күннен тек қабылдаудан басталатын мерзімдер есептеледі
   ru: Нет, оно регистрируется сегодня. От того дня идут только сроки, которые считаются от приёма
   en: No, it is registered today. Only the time limits that run from the receipt start on that day
-office-eligibility: {kk: "Қызметті кім ала алады", ru: "Кто может получить услугу", en: "Who qualifies for a service"}
+office-eligibility: {kk: "Қызметті кім ала алатыны туралы өз мәтініңіз", ru: "Свой текст о том, кто может получить услугу", en: "Your own text on who qualifies for a service"}
 office-eligibility-hint:
-  kk: Қарапайым сөзбен жазыңыз, мәтін қызмет бетінде шығады. Толтыру міндетті емес.
-  ru: "Напишите простыми словами: текст появится на странице услуги. Заполнять необязательно."
-  en: "Use plain words: the text appears on the page of the service. You may leave it empty."
+  kk: Қарапайым сөзбен жазыңыз. Бұл мәтін қызмет бетінде актімен бірге енгізілген мәтіннің орнына шығады.
+  ru: "Напишите простыми словами. На странице услуги этот текст заменит тот, что введён вместе с актом."
+  en: "Use plain words. On the service's page, this text replaces the one that was entered with the act."
 office-saved: {kk: "Байланыс деректері сақталды", ru: "Контакты сохранены", en: "The contacts were saved"}
 receipt-case: {kk: "Іс", ru: "Дело", en: "Case"}
 receipt-print: {kk: "Қолхатты басып шығару", ru: "Напечатать расписку", en: "Print the receipt"}
@@ -264,3 +264,17 @@ case-no-commands: {kk: "Қазір басқа әрекеттер жоқ.", ru: "
 case-notices: {kk: "Хабарламалар", ru: "Уведомления", en: "Notices"}
 notices-on-paper: {kk: "тек қағазда", ru: "только на бумаге", en: "on paper only"}
 document-scanned: {kk: "Скан", ru: "Скан", en: "Scan"}
+admit-and-send: {kk: "Қарауға және сараптамаға жіберу", ru: "Допустить и направить на экспертизу", en: "Admit and send for expert review"}
+admit-only: {kk: "Тек қарауға жіберу", ru: "Только допустить", en: "Admit only"}
+admitted-and-sent:
+  kk: Өтініш қарауға, материалдар сараптамаға жіберілді
+  ru: Заявление допущено, материалы направлены на экспертизу
+  en: The application is admitted, and its materials are sent for expert review
+admitted-not-sent:
+  kk: Өтініш қарауға жіберілді, бірақ материалдар сараптамаға жіберілмеді
+  ru: Заявление допущено, но материалы не направлены на экспертизу
+  en: The application is admitted, but its materials are not sent for expert review
+admitted-not-sent-how:
+  kk: "{0} Әрі қарай не істеу керегі іс бетінде көрсетілген."
+  ru: "{0} Что делать дальше, показано на странице дела."
+  en: "{0} The case's page shows what comes next."

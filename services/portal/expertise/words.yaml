@@ -74,3 +74,19 @@ opinions-after-own:
   ru: Заключения коллег появятся здесь, когда вы дадите своё.
   en: Your colleagues' opinions appear here once you have given your own.
 conclusion-copied: {kk: "Нысан сіздің пікіріңізден толтырылды.", ru: "Форма заполнена из вашего заключения.", en: "The form is filled in from your opinion."}
+sole-opinion-effect:
+  kk: Сіз жалғыз сарапшысыз, сондықтан пікіріңіз жалпы қорытынды болады да, іс комиссияға өтеді. Мәтінді кейін өтініш беруші де оқиды, онда өзіңізді атамаңыз. Қол қоюды тоқтатсаңыз, пікір сақталады, ал іс сізде қалады.
+  ru: Вы единственный эксперт, поэтому ваше заключение станет общим, и дело уйдёт в комиссию. Позже текст прочитает и заявитель, не называйте в нём себя. Если прервать подписание, заключение сохранится, а дело останется у вас.
+  en: You are the only expert, so your opinion is filed as the conclusion, and the case goes to the commission. The applicant reads the text later, so do not name yourself. If you cancel the signing, the opinion is kept and the case stays with you.
+sole-opinion-done:
+  kk: Пікіріңіз жалпы қорытынды ретінде ұсынылды
+  ru: Ваше заключение представлено как общее
+  en: Your opinion is filed as the conclusion
+opinion-not-concluded:
+  kk: Пікіріңіз жазылды, бірақ жалпы қорытынды ретінде ұсынылмады
+  ru: Ваше заключение записано, но не представлено как общее
+  en: Your opinion is recorded, but not filed as the conclusion
+opinion-not-concluded-how:
+  kk: "{0} Іс комиссияға өткен жоқ."
+  ru: "{0} Дело не ушло в комиссию."
+  en: "{0} The case has not gone to the commission."

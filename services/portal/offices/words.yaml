@@ -380,6 +380,21 @@ bodies-how:
   en: A body decides applications at its sittings.
 to-be-formed: {kk: "Әлі құрылмаған", ru: "Ещё не создано", en: "Not formed yet"}
 members: {kk: "Дауыс беретін {0} мүше", ru: "{0} член с правом голоса|{0} члена с правом голоса|{0} членов с правом голоса", en: "{0} voting member|{0} voting members"}
+seats-effect:
+  kk: Орындарға тиісті рөлі бар қызметкерлер ұсынылды. Құрамды бұйрықпен салыстырыңыз. Есептік жазбасы жоқ адамдарды келесі бетте тағайындауға болады.
+  ru: На места предложены сотрудники с нужными ролями. Сверьте состав с приказом. Людей без учётной записи можно назначить на следующей странице.
+  en: The officials who hold the roles are proposed for the seats. Compare them with your order. People without an account can be appointed on the next page.
+seats-nobody:
+  kk: Әзірге ешкімде төраға, хатшы немесе мүше рөлі жоқ. Алдымен рөлдерді «Адамдар» бетінде берсеңіз, бүкіл құрамды осында бірден тағайындайсыз.
+  ru: Пока ни у кого нет роли председателя, секретаря или члена. Если сначала дать роли на странице «Люди», здесь можно будет назначить весь состав сразу.
+  en: Nobody holds the role of chair, secretary or member yet. If you first give these roles on the page “People”, you can fill all seats here at once.
+seats-members: {kk: "Мүшелер", ru: "Члены", en: "Members"}
+seats-since: {kk: "Қай күннен бастап тағайындалады", ru: "С какого дня назначены", en: "Appointed from"}
+seats-not-filled: {kk: "Орган құрылды, бірақ бәрі тағайындалмады", ru: "Орган создан, но назначены не все", en: "The body is formed, but not everybody is appointed"}
+seats-not-filled-how:
+  kk: "{0} Құрамды «Комиссиялар» бөлімінде тексеріп, толықтырыңыз."
+  ru: "{0} Проверьте и дополните состав в разделе «Комиссии»."
+  en: "{0} Check and complete the seats on the body's page."
 seats-free: {kk: "бос орын бар", ru: "есть свободные места", en: "some seats are vacant"}
 no-bodies: {kk: "Қолданыстағы регламенттерге алқалы орган қажет емес.", ru: "Действующим регламентам коллегиальный орган не нужен.", en: "No regulation in force needs a body."}
 since-day: {kk: "{0} күнінен бастап", ru: "с {0}", en: "since {0}"}

@@ -44,7 +44,7 @@ async def admit_and_examine(installation: Installation, visitors: Visitors, case
     assert GROUND in page.read("[data-merits]")
     await page.goto(f"/selection/admit?all={','.join(ids)}")
     assert "Дел с основанием для отказа: 1" in page.read()
-    await page.submit()
+    await page.submit(button="Только допустить")
     for case in cases:
         await play(installation, case, "send", "2026-04-08 10:00")
     page = await visitors.open_plain("institute-head", "/examinations", "ru")

@@ -83,6 +83,7 @@ class BulkAction(TypedDict):
     zone: str | None
     form: JsonSchema
     is_step: bool
+    can_send_too: NotRequired[bool]
     steps: NotRequired[list[str]]
     says: NotRequired[list[CommandConfirmationValue]]
     papers: NotRequired[list[PrintableDocumentListItem]]
@@ -193,6 +194,7 @@ def merge_commands_into_bulk_action(name: str, cases: Sequence[SelectedCase]) ->
         "zone": offers[0]["zone"],
         "form": {"type": "object", "required": list(required), "properties": properties},
         "is_step": all(offer["step"] for offer in offers),
+        "can_send_too": all(offer.get("followed_by") == "send-materials" for offer in offers),
         "steps": sorted({offer["step"]["title"] for offer in offers if offer["step"]}),
         "says": [],
         "papers": [],

@@ -7,6 +7,7 @@ from functools import cached_property
 
 from services.portal.api_client import ApiError
 from services.portal.attachments import encode_command_body
+from services.portal.cases.admission import SEND_TOO_BUTTON_NAME, send_admitted_materials
 from services.portal.form_types import SubmittedForm
 from services.portal.forms import FormField, build_form_fields, build_request_body, fetch_no_options
 from services.portal.offices.selection.actions import ActionCase, BulkAction
@@ -105,4 +106,6 @@ class BulkRun:
         body = common | case["fixed"] | own | signature
         encoded = encode_command_body(self.action.get("media_type", "application/json"), body)
         result = await self.visit.api.send_command(self.action["method"], case["href"], key, dry_run, **encoded)
+        if self.action.get("can_send_too") and SEND_TOO_BUTTON_NAME in self.submitted and not dry_run:
+            result = await send_admitted_materials(self.visit, case["id"], key)
         self.after = result.get("after") or self.after
