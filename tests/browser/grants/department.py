@@ -18,11 +18,18 @@ from tests.browser.plain_page import PlainPage
 from tests.journeys.installation import CASE_SERVICES, Installation
 from tests.journeys.links import PartitionableSystem
 from tests.support.law_today import local_time
+from tests.support.login_attempts import generate_totp_code
 from tests.support.stores import run_postgres_without_fsync
 from tests.support.whole_system import serve_on_free_port
 
 CODE_PATTERN = re.compile(r"\w{5}-\w{5}-\w{3}")
 NEW_SUBJECTS_SQL = "select distinct subject from events where subject is not null and at >= $1"
+
+
+async def set_up_second_factor(page: PlainPage) -> None:
+    await page.submit({"code": generate_totp_code(page.read("main code").replace(" ", ""))})
+    assert len(page.select("main code")) == 10
+    await page.submit()
 
 
 @dataclass
@@ -38,13 +45,14 @@ class ShiftedClock:
 
 @dataclass
 class Department:
-    """`shown` lists every page that anybody has been sent."""
+    """`shown` lists every page that anybody has been sent, and `forms` every form that anybody has submitted."""
 
     installation: Installation
     clock: ShiftedClock
     transport: httpx.AsyncHTTPTransport
     pages: dict[str, PlainPage] = field(default_factory=dict)
     shown: list[str] = field(default_factory=list)
+    forms: list[str] = field(default_factory=list)
     _settled_at: datetime = field(default_factory=lambda: datetime.now(UTC))
 
     async def open(self, user: str, address: str = "/") -> PlainPage:
@@ -82,6 +90,8 @@ class Department:
             await self.installation.wait_until_consistent(subject)
 
     async def _count(self, response: httpx.Response) -> None:
+        if response.request.method == "POST":
+            self.forms.append(response.url.path)
         if response.headers.get("content-type", "").startswith("text/html"):
             self.shown.append(response.url.path)
 

@@ -13,7 +13,7 @@ from reglament.demo.environment import make_fictional_iban
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.web.work_groups import MAX_ITEMS_PER_GROUP
-from tests.browser.grants.department import Department, run_department
+from tests.browser.grants.department import Department, run_department, set_up_second_factor
 from tests.browser.plain_page import PlainPage, read_text
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.paper_faults import Sent, list_faults
@@ -71,36 +71,56 @@ def list_values(page: PlainPage, name: str) -> list[str]:
     return [one.get("value") for one in page.select(f"main [name={name}]")]
 
 
-async def set_up_call(department: Department) -> None:
+async def set_up_call(department: Department) -> dict[str, tuple[str, str]]:
+    """Follow the operator's guide, and return each official's IIN and one-time code."""
     page = await department.open("operator")
     first = {"number": make_valid_iin_or_bin("64040430004"), "name": "Арман", "password": DEMO_PASSWORD}
     await page.submit({"code": await department.read_first_code(), **first})
+    await set_up_second_factor(page)
     await page.follow(text="Choose a regulation")
     await page.follow("a[href*=example-grants-2026/innovation]")
-    policies = [box.get("value") for box in page.select("[name=policies][checked]")]
-    policies.remove("strong-login")
     act = {"code": "abai-2026", "prefix": "ABA", "number": "12", "adopted": "2026-03-02", "since": "2026-03-02"}
-    await page.submit(act | {"name.kk": OFFICE, "name.ru": OFFICE, "policies": policies})
-    await page.submit({f"innovation/{name}": value for name, value in VALUES.items()}, "Check before publishing")
+    await page.submit(act | {"name.kk": OFFICE, "name.ru": OFFICE})
+    values = {f"innovation/{name}": value for name, value in VALUES.items()}
+    contacts = {"_contacts/telephone": "8 722 252 00 00", "_contacts/hours.ru": "09:00–18:30"}
+    await page.submit(values | contacts, "Check before publishing")
     await page.submit(button="Publish")
+    public = (await department.open("visitor", "/services/abai-2026/innovation")).read()
+    assert all(text in public for text in ("Семей, Абай көшесі, 1", "+7 722 252 00 00", "09:00–18:30"))
 
     numbers = {user: make_valid_iin_or_bin(f"{70 + n}072745001") for n, user in enumerate(STAFF)}
     rows = [f"{numbers[user]};Сәуле {'АБВГДЕЖЗИ'[n]}ханова;{STAFF[user]};{OFFICE}" for n, user in enumerate(STAFF)]
     await department.open("operator", "/people/import-staff")
     await page.submit({"file": ("staff.csv", "\n".join(["ИИН;ФИО;Роль;Учреждение", *rows]).encode())})
-    for user, code in zip(STAFF, page.select(".slip strong"), strict=True):
-        await department.choose_password(user, numbers[user], read_text(code))
-    await page.goto("/bodies/form-body")
+    slips = zip(STAFF, page.select(".slip strong"), strict=True)
+    credentials = {user: (numbers[user], read_text(code)) for user, code in slips}
+    await page.follow(text="Appoint the commission")
+    await page.follow("[data-command=form-body]")
     await page.submit()
-    for seat, choice in (("chair", 0), ("secretary", 0), ("member", 0), ("member", -1)):
-        await page.follow(f"a[href*=appoint?item={seat}]")
-        await page.submit({"account": list_values(page, "account")[choice]})
+    seated = re.findall(r"Сәуле (\w)ханова since 1 April (\w+)", page.read("main table"))
+    assert sorted(seated) == [("Е", "Secretary"), ("Ж", "Chair"), ("З", "Member"), ("И", "Member")]
+    return credentials
+
+
+async def log_in_first_time(department: Department, user: str, number: str, code: str) -> None:
+    await department.choose_password(user, number, code)
+    await set_up_second_factor(department.pages[user])
+
+
+async def open_call(department: Department, first: Project) -> None:
+    credentials = await set_up_call(department)
+    await log_in_first_time(department, "clerk", *credentials.pop("clerk"))
+    await register(department, first)
+    assert len(department.forms) == 12, department.forms
+    for user, (number, code) in credentials.items():
+        await log_in_first_time(department, user, number, code)
     page = await department.open("head", "/budgets/abai/set-budget?item=2026")
     await page.submit({"amount": "40 000 000"})
 
 
 def fill_project(project: Project) -> dict[str, str]:
-    answers = {"title": f"=Жоба {project.index}", "kind_of_activity": "Аспап жасау", "amount": project.amount}
+    """The requested sum is left to its default."""
+    answers = {"title": f"=Жоба {project.index}", "kind_of_activity": "Аспап жасау"}
     answers |= {"project_months": 1, "jobs": 2, "budget.1.item": "Жабдық"}
     answers |= {"budget.1.from_grant": project.amount, "budget.1.own_funds": project.own}
     return {f"project.{name}": str(value) for name, value in answers.items()}
@@ -139,10 +159,11 @@ async def see_ground_of_refusal(department: Department, ineligible: Project, eli
     await page.submit({"kind": "entrepreneur", "phone": "87011234567", "email": "dana@example.kz"})
     await page.goto(f"{draft}/give-documents")
     await page.submit({"documents.registration.scan": SCAN, "documents.business-plan.scan": SCAN})
-    for own, lines in ((100_000, [line]), (1_000_000, [])):
+    for project, asked, lines in ((Project(0, own=100_000), "1 000 000", [line]), (Project(5), "1 050 000", [])):
         await page.goto(f"{draft}/give-project")
-        await page.submit(fill_project(Project(0, own=own)), "Save")
+        await page.submit(fill_project(project), "Save")
         await page.goto(draft)
+        assert f"Sum that you ask for, in tenge: {asked}" in page.read()
         assert [read_text(one) for one in page.select("[data-ground]")] == lines, page.read()
         await page.follow("[data-command=file-application]")
         assert [read_text(one) for one in page.select("[data-ground]")] == lines
@@ -156,16 +177,16 @@ async def examine(department: Department, projects: list[Project]) -> None:
     for remark in ("A ground of refusal holds", "to announce"):
         marked = [row.find(".//a[@data-kind]").get("href") for row in page.select("#queue tr", remark)]
         assert marked == [f"/cases/{projects[-1].id}"]
-    for command in ("admit", "send-materials"):
-        await (await department.open("executor", f"/selection/{command}?all={ids}")).submit()
+    await (await department.open("executor", f"/cases/{projects[0].id}/admit")).submit(button="Admit and send")
+    rest = ids.partition(",")[2]
+    await (await department.open("executor", f"/selection/admit?all={rest}")).submit(button="Admit and send")
     assert "announce" not in (await department.open("institute")).read("#queue")
     page = await department.open("institute", f"/selection/name-experts?all={ids}")
     await page.submit({"experts": list_values(page, "experts")})
     for project in projects:
-        for command in ("opine", "conclude"):
-            page = await department.open("expert", f"/cases/{project.id}/{command}")
-            findings = {one.get("name"): "7" for one in page.select("main [required]")}
-            await page.submit(findings | {"recommended": str(project.is_recommended).lower()})
+        page = await department.open("expert", f"/cases/{project.id}/opine")
+        findings = {one.get("name"): "7" for one in page.select("main [required]")}
+        await page.submit(findings | {"recommended": str(project.is_recommended).lower()})
 
 
 async def list_work(department: Department, user: str) -> list[str]:
@@ -360,8 +381,8 @@ async def test_call_runs_from_its_set_up_to_a_repayment(tmp_path: Path, count: i
     ineligible = Project(40, own=400_000, points=9)
     projects = [*winners, ineligible]
     async with run_department(tmp_path / "home", "2026-04-01 10:00") as department:
-        await set_up_call(department)
-        for project in projects:
+        await open_call(department, projects[0])
+        for project in projects[1:]:
             await register(department, project)
         await see_ground_of_refusal(department, ineligible, winners[0])
         await examine(department, projects)

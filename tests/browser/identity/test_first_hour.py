@@ -13,10 +13,10 @@ import pytest
 from reglament.client.first_operator import told_if_needed
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from reglament.storage.home import InstallationHome
+from tests.browser.grants.department import set_up_second_factor
 from tests.browser.plain_page import PlainPage
 from tests.faults.process import SystemProcess
 from tests.journeys.links import PartitionableSystem
-from tests.support.login_attempts import generate_totp_code
 from tests.support.stores import run_postgres_without_fsync
 from tests.support.variations import exhaustive_case
 from tests.support.waiting import eventually
@@ -64,6 +64,7 @@ async def test_new_operator_gets_from_the_printed_code_to_a_first_receipt(
             page = PlainPage(http)
             await page.goto("/")
             await page.submit({"code": printed, "number": OPERATOR_IIN, "name": "Арман", "password": DEMO_PASSWORD})
+            await page.follow(text="Later")
             await adopt_procedure(page)
             code = await add_clerk(page)
             http.cookies.clear()
@@ -86,6 +87,7 @@ async def adopt_procedure(page: PlainPage) -> None:
     days = dict.fromkeys(("adopted", "registered", "since"), str(before))
     await page.submit({"code": "abai-2027", "prefix": "ABA", "number": "12/3", "registered_as": "7001"} | names | days)
     await page.submit(button="Check before publishing")
+    assert "you have no second factor" in page.read("#changes")
     await page.submit(button="Publish")
 
     async def is_logged_out() -> bool:
@@ -98,12 +100,6 @@ async def adopt_procedure(page: PlainPage) -> None:
     await page.follow(text="Announce a call for applications")
     await page.submit({"opens": f"{before}T09:00", "closes": f"{ahead}T18:00"})
     await page.follow(text="What to set up before work can begin")
-
-
-async def set_up_second_factor(page: PlainPage) -> None:
-    await page.submit({"code": generate_totp_code(page.read("main code").replace(" ", ""))})
-    assert len(page.select("main code")) == 10
-    await page.submit()
 
 
 async def add_clerk(page: PlainPage) -> str:
