@@ -13,7 +13,7 @@ from services.commission.decisions.determination.refusals import DepartureCannot
 from tests.simulation.history import HISTORIES, History, load_history, play_seed, replay
 from tests.simulation.model.law import add_months
 from tests.simulation.moves import Move, format_history
-from tests.simulation.office import Office
+from tests.simulation.office import COMMISSION, Office
 from tests.simulation.player import Player
 from tests.simulation.shrinking import Shrinker
 from tests.simulation.violations import Violation, require
@@ -45,6 +45,14 @@ def list_events(office: Office) -> list[tuple[object, ...]]:
 
 def assert_invariants_held(history: History) -> None:
     assert history.violation is None, f"{history.violation}\n{format_history(history.moves)}"
+
+
+async def test_successor_that_cannot_get_its_benefit_is_not_advised_to_refuse(office: Office) -> None:
+    history = await replay(office, load_history("stopped-successor-cannot-switch-to-a-granted-benefit")[:-1], "moves")
+    path = f"{COMMISSION}/determinations/{history.player.world.cases['B2'].id}/grant"
+    refused = await office.send(office.tokens["official"], "POST", path, json={"what": "low-income"})
+    assert refused.json()["code"] == "given-already"
+    assert "send the case back" in refused.json()["fix"]
 
 
 @pytest.mark.parametrize("name", sorted(path.stem for path in HISTORIES.glob("*.yaml")))

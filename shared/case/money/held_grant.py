@@ -85,13 +85,13 @@ def _do_applicants_compete_for_money(case: Case) -> bool:
     return bool(case.procedure.scores or ((call := find_call_for_applications(case)) and call.tenge))
 
 
-def forbid_refusal_if_granted_before_complaint(case: Case) -> None:
-    """Check that the application may be refused.
+def can_be_refused(case: Case) -> bool:
+    """A successor of a cancelled grant cannot, unless a recalculation had left nothing of that grant."""
+    return not case.registered.held or case.registered.held.sum == ZERO_TENGE
 
-    Raise RefusalAfterOwnComplaint if it had been granted by an earlier decision that a complaint then cancelled,
-    unless a recalculation had left nothing of that grant.
-    """
-    if case.registered.held and case.registered.held.sum != ZERO_TENGE:
+
+def forbid_refusal_if_granted_before_complaint(case: Case) -> None:
+    if not can_be_refused(case):
         raise RefusalAfterOwnComplaint(number=case.registered.predecessors[-1].number)
 
 

@@ -235,12 +235,19 @@ problems:
       ru: Откажите на основании заключения комиссии.
       en: Refuse it on the commission's conclusion.
   given-already:
-    title: {kk: Бұл көмек осы жылы берілген, ru: Такая помощь в этом году уже оказана, en: The same benefit was already granted this year}
-    detail: {kk: "Көмек: {what}. Өтініш нөмірі: {number}.", ru: "Помощь: {what}. Номер заявления: {number}.", en: "Benefit: {what}. In application {number}."}
+    title: &given-already {kk: Бұл көмек осы жылы берілген, ru: Такая помощь в этом году уже оказана, en: The same benefit was already granted this year}
+    detail: &given-in {kk: "Көмек: {what}. Өтініш нөмірі: {number}.", ru: "Помощь: {what}. Номер заявления: {number}.", en: "Benefit: {what}. In application {number}."}
     fix:
       kk: Көмек тек отбасының бір мүшесіне берілсе, қалғандары оны ала алады. Отбасы құрамын түзетіңіз немесе алдымен бұрынғы отбасының ай сайынғы көмегін сол адамсыз қайта есептеңіз. Әйтпесе осы негізбен бас тартыңыз; көмекті келесі кезеңге қайта сұрауға болады.
       ru: Если помощь назначена только на одного из членов семьи, остальные могут её получить. Исправьте состав семьи или сначала пересчитайте ежемесячную помощь прежней семьи без этого человека. Иначе откажите на этом основании; на следующий период помощь можно попросить снова.
       en: If only a member is covered, the others can get the benefit. Correct the household, or first recalculate the former family's monthly benefit without that person. Otherwise refuse it on that ground. The applicant can apply again for the next period.
+  successor-benefit-already-granted:
+    title: *given-already
+    detail: *given-in
+    fix:
+      kk: Шағымнан кейін бұл істе бас тартуға болмайды. Көмекті комиссия ұсынған болса, істі комиссияға қайтарыңыз. Әйтпесе басқа көмекті, мысалы, күші жойылған шешімдегіні таңдаңыз.
+      ru: После жалобы отказать в этом деле нельзя. Если помощь предложила комиссия, верните дело в комиссию. Иначе выберите другую помощь, например ту, что была в отменённом решении.
+      en: After the complaint, this case cannot be refused. If a commission proposed the benefit, send the case back to it. Otherwise choose another benefit, such as that of the cancelled decision.
   no-budget:
     title: {kk: Бұл жылдың бюджеті енгізілмеген, ru: Бюджет этого года не внесён, en: There is no budget for this year yet}
     detail: {kk: "Жылы: {year}.", ru: "Год: {year}.", en: "The year: {year}."}

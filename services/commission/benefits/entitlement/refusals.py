@@ -82,6 +82,14 @@ class BenefitAlreadyGrantedThisYear(Refused, code="given-already"):
     param_names = ("number", "what")
 
 
+class SuccessorBenefitAlreadyGranted(BenefitAlreadyGrantedThisYear, code="given-already"):
+    """The benefit was already granted in the application `number`, and this successor of a grant cannot be refused."""
+
+    @classmethod
+    def text_key(cls) -> str:
+        return "successor-benefit-already-granted"
+
+
 class MonthsAlreadyCoveredByLaterGrant(Refused, code="months-given-anew"):
     """Payments cannot be resumed: the stopped months have since been granted again, by the later application
     `number`.

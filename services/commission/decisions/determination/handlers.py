@@ -3,6 +3,8 @@
 The procedure names the role that does this step.
 """
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import datetime
 from decimal import Decimal
 from typing import Any
@@ -19,9 +21,11 @@ from services.commission.benefits.entitlement.grant_coverage import load_coverag
 from services.commission.benefits.entitlement.handlers import grant_benefit, revoke_benefit
 from services.commission.benefits.entitlement.indexation_queue import load_indexation_queue, queue_for_indexation
 from services.commission.benefits.entitlement.refusals import (
+    BenefitAlreadyGrantedThisYear,
     BenefitAmountFixedByLaw,
     CommissionFoundNoNeedForAssistance,
     GoodsInsteadOfMoneyNotAllowed,
+    SuccessorBenefitAlreadyGranted,
     UnknownBenefit,
 )
 from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
@@ -66,7 +70,7 @@ from shared.case.disputes.refusal_grounds import require_applicable_refusal_grou
 from shared.case.eligibility import accept_ground_or_departure, calculate_for_refusal
 from shared.case.loading import load_case
 from shared.case.money.carry_out import should_escalate_late_payment
-from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
+from shared.case.money.held_grant import can_be_refused, forbid_refusal_if_granted_before_complaint
 from shared.case.people.officials import load_official_name
 from shared.case.takeover import was_step_passed_before_takeover
 from shared.contracts.calculation import Calculation
@@ -99,9 +103,10 @@ async def grant_application(
     indexation = await load_indexation_queue(work, case.edition.act.code) if case.procedure.is_calculated else None
     late_payment_escalates = await should_escalate_late_payment(work, case, at)
     proposal = _choose_benefit_to_grant(case, case.procedure.gives, command) if case.procedure.gives else None
-    calculation, departure = await accept_grant_or_departure(work, case, command, proposal, at)
+    with _adapt_advice_to_successor(case):
+        calculation, departure = await accept_grant_or_departure(work, case, command, proposal, at)
+        gives = await _grant_benefit(work, case, command, proposal, calculation, at)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND).code
-    gives = await _grant_benefit(work, case, command, proposal, calculation, at)
     answers = await require_lower_sum_heard(work, case, step, command, calculation, at)
     await _require_sum_as_expected(work, case, command, gives)
     if departure:
@@ -127,6 +132,18 @@ async def grant_application(
     await record_grants_in_budgets(work, [case])
     await _draft_contract(work, issuer, case, at)
     return case.subject
+
+
+@contextmanager
+def _adapt_advice_to_successor(case: Case) -> Iterator[None]:
+    """The usual error about a benefit that was already granted advises a refusal."""
+    try:
+        yield
+    except BenefitAlreadyGrantedThisYear as error:
+        if can_be_refused(case):
+            raise
+        number, what = error.params["number"], error.params["what"]
+        raise SuccessorBenefitAlreadyGranted(number=number, what=what, paragraph=error.paragraph) from None
 
 
 async def _require_sum_as_expected(
