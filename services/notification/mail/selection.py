@@ -4,9 +4,9 @@ from typing import Any
 from uuid import UUID
 
 from shared.case.case import Case
-from shared.case.delivery.record import iter_emails_about_earlier_drafts
+from shared.case.delivery.record import iter_earlier_drafts
 from shared.contracts.commission import ContractDrawn
-from shared.contracts.notification import ApplicantNotified
+from shared.contracts.notification import ApplicantNotified, NoticeDelivered
 
 PROGRESS_TEMPLATES = frozenset(
     {
@@ -40,7 +40,8 @@ def is_emailed(case: Case, message: dict[str, Any]) -> bool:
     if message["event"] == ContractDrawn.name():
         draft = case.events[UUID(message["id"])]
         is_latest = draft.body is case.get_latest_event(ContractDrawn)
-        return is_latest and not any(iter_emails_about_earlier_drafts(case, draft.id))
+        emailed = {event.body.message for event in case.events.values() if isinstance(event.body, NoticeDelivered)}
+        return is_latest and emailed.isdisjoint(iter_earlier_drafts(case, draft.id))
     return message["template"] not in PROGRESS_TEMPLATES or "says" in message or _is_prescribed(case, message)
 
 

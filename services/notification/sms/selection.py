@@ -8,10 +8,12 @@ from services.notification.mail.notices import NEW_EMAIL_ADDRESS_DISTRUST_PERIOD
 from services.notification.sms.rules import KAZAKH_MOBILE_PATTERN
 from services.notification.tracking.notices import does_notice_matter, find_notice
 from shared.case.case import Case
+from shared.case.delivery.record import iter_earlier_drafts
 from shared.case.disputes.stops import find_active_decision_to_stop_benefit, find_stop_for_death
 from shared.case.takeover import find_first_act_since_takeover
 from shared.contracts.commission import GrantStopped
 from shared.contracts.conversation import MessagePosted
+from shared.contracts.delivery import SmsAccepted, SmsNotDelivered
 from shared.contracts.intake import RegistrationCorrected
 from shared.contracts.payment_details import PaymentDetailsChanged
 
@@ -20,13 +22,13 @@ IMPORT_QUIET_PERIOD = timedelta(days=1)
 
 
 def is_excluded_from_sms(case: Case, message: dict[str, Any]) -> bool:
-    """Return True for a message that never gets an SMS, even if its template has a text."""
+    """Return True for a message that gets no SMS, even if its template has a text."""
     event = case.events.get(UUID(message["id"]))
     if event and isinstance(event.body, MessagePosted) and not (event.body.document or event.body.with_expert):
         return True
     death = find_stop_for_death(case)
     is_after_death = death is not None and not _is_sent_before(case, message, death.at)
-    return case.is_erased or is_after_death or _is_caused_by_import(case, message)
+    return case.is_erased or is_after_death or _is_caused_by_import(case, message) or _is_repeated(case, message)
 
 
 def is_still_current(case: Case, message: dict[str, Any]) -> bool:
@@ -57,6 +59,14 @@ def find_mobile_number(case: Case, message: UUID) -> str | None:
             case RegistrationCorrected(field="applicant.phone", now=now) if cutoff is None or event.at <= cutoff:
                 phone = now.text
     return phone if phone and KAZAKH_MOBILE_PATTERN.fullmatch(phone) else None
+
+
+def _is_repeated(case: Case, message: dict[str, Any]) -> bool:
+    """A redrafted contract gets no SMS while that of an earlier draft has arrived or may still arrive."""
+    notice, bodies = UUID(message["id"]), [event.body for event in case.events.values()]
+    accepted = {body.message for body in bodies if isinstance(body, SmsAccepted)}
+    failed = {body.message for body in bodies if isinstance(body, SmsNotDelivered)}
+    return notice not in accepted and not (accepted - failed).isdisjoint(iter_earlier_drafts(case, notice))
 
 
 def _is_caused_by_import(case: Case, message: dict[str, Any]) -> bool:

@@ -44,7 +44,7 @@ def find_delivery(case: Case, notice: UUID, sent_at: datetime) -> Delivery | Non
     denial = find_latest_record(case, notice)
     found = (
         Delivery(way, max(at, sent_at))
-        for event, way, at in (*_iter_deliveries(case, notice), *iter_emails_about_earlier_drafts(case, notice))
+        for event, way, at in (*_iter_deliveries(case, notice), *_iter_deliveries_of_earlier_drafts(case, notice))
         if denial is None or way in ("cabinet", "reply") or _is_later(event, denial)
     )
     return min(found, key=lambda one: (one.at, one.way), default=record)
@@ -63,8 +63,8 @@ def find_latest_record(case: Case, notice: UUID) -> CaseEvent | None:
     return max(records, key=lambda event: event.version, default=None)
 
 
-def iter_emails_about_earlier_drafts(case: Case, notice: UUID) -> Iterator[tuple[CaseEvent, NoticeWay, datetime]]:
-    """A redrafted contract is not e-mailed again. An earlier e-mail delivers it, unless an official has corrected that."""
+def iter_earlier_drafts(case: Case, notice: UUID) -> Iterator[UUID]:
+    """Yield the invitations whose e-mail or SMS also serves this redrafted contract. An official's record ends that."""
     redraft = case.events.get(notice)
     if redraft is None or not isinstance(redraft.body, ContractDrawn):
         return
@@ -72,7 +72,12 @@ def iter_emails_about_earlier_drafts(case: Case, notice: UUID) -> Iterator[tuple
     for draft in sorted(drafts, key=lambda event: event.version, reverse=True):
         if find_latest_record(case, draft.id):
             return
-        yield from ((event, way, at) for event, way, at in _iter_deliveries(case, draft.id) if way == "email")
+        yield draft.id
+
+
+def _iter_deliveries_of_earlier_drafts(case: Case, notice: UUID) -> Iterator[tuple[CaseEvent, NoticeWay, datetime]]:
+    for draft in iter_earlier_drafts(case, notice):
+        yield from ((event, way, at) for event, way, at in _iter_deliveries(case, draft) if way in ("email", "sms"))
 
 
 def _is_later(event: CaseEvent, other: CaseEvent) -> bool:

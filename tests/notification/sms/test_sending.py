@@ -12,6 +12,7 @@ from services.notification.notice.handlers import record_notice_to_applicant
 from services.notification.sms import kannel
 from services.notification.sms.projections import SMS_PROJECTION
 from services.notification.sms.texts import compose_sms_text
+from services.notification.tracking.notices import list_notices
 from shared.case.loading import load_case
 from shared.telemetry.metrics import METRICS_REGISTRY
 from tests.notification.harness import NotificationHarness
@@ -205,6 +206,20 @@ class TestInvitationToSign:
         await scene.send()
         [text] = [sms["text"] for sms in gateway.requests if "подписать" in sms["text"]]
         assert text.endswith("Крайний срок: 25.12.2019 18:30.")
+
+    @pytest.mark.parametrize(("status", "count"), [(None, 1), (1, 1), (2, 2)])
+    async def test_redraft_gets_an_sms_only_if_the_first_has_failed(
+        self, scene: SmsScene, gateway: FakeKannel, status: int | None, count: int
+    ) -> None:
+        await scene.send()
+        gateway.requests[:] = [sms for sms in gateway.requests if "подписать" in sms["text"]]
+        if status:
+            await report(scene, gateway, status)
+        await scene.story.draw_contract()
+        await scene.run_round()
+        assert len(gateway.requests) == count
+        *_, redraft = list_notices(await scene.story.load_case("notification"))
+        assert (redraft.delivery and redraft.delivery.way) == ("sms" if status == 1 else None)
 
     async def test_nobody_is_invited_after_signing(self, scene: SmsScene, gateway: FakeKannel) -> None:
         await scene.story.sign_contract("applicant", 10)
