@@ -48,7 +48,9 @@ class AssignedCase:
 
     @property
     def case(self) -> Case:
-        registered = cast("ApplicationRegistered", SimpleNamespace(total_due=None, total_because=(), takeover=None))
+        registered = cast(
+            "ApplicationRegistered", SimpleNamespace(moments={}, total_due=None, total_because=(), takeover=None)
+        )
         return Case("intake", str(UUID(int=1)), self.events, registered, self.published)
 
     def add_event(self, body: CaseFact, source: str = "intake") -> None:

@@ -33,7 +33,7 @@ def get_overall_case_deadline(case: Case) -> tuple[datetime | None, tuple[Becaus
     """Return the overall deadline by which the whole case must be completed, and how it was calculated.
 
     It is the deadline from the registration, unless the case has been paused or the calendar has changed since. Then it
-    is recalculated, and the reasons say so.
+    is recalculated, and the reasons say so. Earlier releases stored no deadline that runs from the close of a call.
     """
     registration = case.registered
     calendar_version = next(
@@ -41,9 +41,8 @@ def get_overall_case_deadline(case: Case) -> tuple[datetime | None, tuple[Becaus
     )
     calendar_changed = calendar_version != case.calendar.version
     pauses = _collect_pauses_of_overall_time_limit(case)
-    if not (calendar_changed or pauses) or not (
-        deadline := calculate_overall_case_deadline(case, registration.moments, pauses)
-    ):
+    is_stored_current = registration.total_due and not (calendar_changed or pauses)
+    if is_stored_current or not (deadline := calculate_overall_case_deadline(case, registration.moments, pauses)):
         return registration.total_due, registration.total_because
     if not calendar_changed or registration.total_due in (None, deadline.at):
         return deadline.at, encode_deadline_reasons(deadline)

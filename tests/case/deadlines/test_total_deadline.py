@@ -1,4 +1,4 @@
-"""The act's total time limit pauses while the case waits for the applicant."""
+"""The act's total time limit, which pauses while the case waits for the applicant."""
 
 from datetime import UTC, datetime
 from types import SimpleNamespace
@@ -77,3 +77,12 @@ def test_pause_ends_at_the_applicants_own_deadline() -> None:
     )
     # 13 to 28 March are 16 days: 19 April
     assert get_total_due_date(history) == "2024-04-19"
+
+
+def test_deadline_that_an_earlier_release_did_not_store_runs_from_the_close_of_the_call() -> None:
+    """47 working days from Friday 17 April 2026 pass over 1, 7, 11 and 27 May."""
+    published = load_all_editions()["example-grants-2026/innovation"]
+    moments = {"call-close": datetime(2026, 4, 17, 13, tzinfo=UTC)}
+    registered: Any = SimpleNamespace(provider="provider", moments=moments, total_due=None, total_because=())
+    due, _ = get_overall_case_deadline(Case("intake", str(UUID(int=1)), [], registered, published))
+    assert due == datetime(2026, 6, 29, 13, 30, tzinfo=UTC)

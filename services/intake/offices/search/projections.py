@@ -230,7 +230,7 @@ APPLICATIONS_PROJECTION = Projection(
     load_register_projection_context,
     build_application_search_index_rows,
     person_column="person",
-    fold_version=6,
+    fold_version=7,
     inputs_version=get_all_calendar_data_versions,
     ignores=is_reminder_or_confirmation,
 )
