@@ -162,7 +162,7 @@ class OpenComplaintResponse(TypedDict):
 @final
 class NextStepResponse(TypedDict):
     turn: Literal["applicant", "office", "nobody"]
-    action: Literal["object", "correct-documents", "bring-documents", "sign-contract", "replace-document", "answer-expert", "give-account", "repay", "report"] | Literal["decide", "answer", "countersign", "answer-complaint", "pay", "give-goods", "review-report"] | Literal["paid", "sent", "goods-given", "closed"]
+    action: Literal["object", "correct-documents", "bring-documents", "sign-contract", "replace-document", "answer-expert", "give-account", "repay", "return-money", "report"] | Literal["decide", "answer", "countersign", "answer-complaint", "pay", "give-goods", "review-report"] | Literal["paid", "sent", "goods-given", "closed"]
     title: str
     how: str | None
     due: str | None
@@ -4415,7 +4415,7 @@ class ApplicationStateForOfficialResponse(TypedDict):
 @final
 class NoticeDeliveryResponse(TypedDict):
     id: str
-    kind: Literal["refusal-hearing", "revocation-hearing", "reduction-hearing", "decision", "stop", "reduction", "revocation", "closure", "complaint-answer", "debt", "documents", "expert-question", "invitation-to-sign", "account", "benefit-end", "demand-hearing", "demand", "report"]
+    kind: Literal["refusal-hearing", "revocation-hearing", "reduction-hearing", "decision", "stop", "reduction", "revocation", "closure", "complaint-answer", "debt", "documents", "expert-question", "invitation-to-sign", "account", "benefit-end", "demand-hearing", "demand", "report", "return"]
     title: str
     sent_at: str
     outcomes: dict[str, Literal["accepted", "delivered", "no-address", "failed"]]
@@ -4574,7 +4574,7 @@ class WebOperationsFactShown(TypedDict):
 @final
 class NoticeToHandOver(TypedDict):
     id: str
-    kind: Literal["refusal-hearing", "revocation-hearing", "reduction-hearing", "decision", "stop", "reduction", "revocation", "closure", "complaint-answer", "debt", "documents", "expert-question", "invitation-to-sign", "account", "benefit-end", "demand-hearing", "demand", "report"]
+    kind: Literal["refusal-hearing", "revocation-hearing", "reduction-hearing", "decision", "stop", "reduction", "revocation", "closure", "complaint-answer", "debt", "documents", "expert-question", "invitation-to-sign", "account", "benefit-end", "demand-hearing", "demand", "report", "return"]
     title: str
     sent_at: str
     outcomes: dict[str, Literal["accepted", "delivered", "no-address", "failed"]]

@@ -8,7 +8,7 @@ from pydantic import Field
 from shared.contracts.common import Contract
 from shared.contracts.personal import Personal
 
-LineKind = Literal["rule", "ground", "benefit", "payment"]
+LineKind = Literal["rule", "ground", "benefit", "payment", "breach", "repay"]
 
 
 class FigureUsed(Contract):
@@ -37,6 +37,8 @@ class CalculatedPayment(Contract):
 
 class ExplanationLine(Contract):
     """How a rule, a ground of refusal, a benefit's condition or a payment got its value in these rows and months.
+
+    The kinds `breach` and `repay` are the formulas of an obligation.
 
     `value` and `working` have placeholders in braces for their numbers, dates and words. `paragraph` is null if the
     rule is assumed.
@@ -74,6 +76,15 @@ class Calculation(Contract):
     payments: tuple[CalculatedPayment, ...] = ()
     total: str = "0.00"
     answers: dict[str, str] = Field(default_factory=dict)
+    figures: tuple[FigureUsed, ...] = ()
+    lines: tuple[ExplanationLine, ...] = ()
+    omitted_lines: int = 0
+
+
+class ExplainedSum(Contract):
+    """A sum in tenge, and how a formula arrived at it. It has no `lines` if that is not known."""
+
+    sum: str
     figures: tuple[FigureUsed, ...] = ()
     lines: tuple[ExplanationLine, ...] = ()
     omitted_lines: int = 0

@@ -320,13 +320,24 @@ class ContractPartySigned(CaseFact):
     scan: Digest | None = None
 
 
+class ProviderAccount(Contract):
+    """The bank account and the BIN that were typed for the provider on a contract's form."""
+
+    account: str
+    bin: str | None = None
+
+
 class ContractSigned(CaseFact):
-    """The last contract party (`step.part`) signed, so the contract is now in force."""
+    """The last contract party (`step.part`) signed, so the contract is now in force.
+
+    `provider_account` is null if the contract has the account of the act's requisites, and in earlier releases.
+    """
 
     parties: tuple[str, ...]
     digest: Digest
     scan: Digest | None = None
     codes: PaperCodes = Field(default_factory=dict)
+    provider_account: ProviderAccount | None = None
 
 
 class ContractDeclined(Decision):

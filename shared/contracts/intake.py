@@ -228,6 +228,8 @@ class AnyRegistered(CaseFact, SensitiveModel):
     - `what`: for a list of benefit recipients, the benefit requested for each of them.
     - `periods_from_real_day`: whether the applicant's periods run from the real day of their event, even a day off. If
       not, they run from the next working day, as they did when the case was registered.
+    - `receipt_form`: the receipt is rendered anew each time, so it keeps the form of its registration. Form 2 translates
+      the paragraphs, and says of a successor that it was registered again.
     - `skipped_steps`: the steps whose `when` was false for the applicant's answers. It is never worked out again.
 
     A successor is the case in which a cancelled decision is made again. Its `receipt` is the time of the cancellation,
@@ -260,6 +262,7 @@ class AnyRegistered(CaseFact, SensitiveModel):
     total_due: Instant | None = None
     total_because: tuple[Because, ...] = ()
     periods_from_real_day: bool = False
+    receipt_form: int = 1
     skipped_steps: Annotated[tuple[str, ...], Sensitive(())] = ()
     anew_of: UUID | None = None
     predecessors: tuple[Predecessor, ...] = ()

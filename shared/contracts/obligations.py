@@ -28,12 +28,18 @@ class ObligationReminded(ObligationEvent):
 
 
 class ObligationReported(ObligationEvent):
-    """The recipient handed in a report, or an official entered one. It replaces the review's earlier report."""
+    """The recipient handed in a report, or an official entered one. It replaces the review's earlier report.
+
+    `repay` is the total that the act's formula asks back by these answers. `to_return` is the part of it that the
+    recipient is asked to return, so that the report can be accepted.
+    """
 
     answers: EncryptedAnswers = None
     text: Personal | None = None
     scans: tuple[Digest, ...] = ()
     is_by_official: bool = False
+    repay: Annotated[str | None, Sensitive(None)] = None
+    to_return: Annotated[str | None, Sensitive(None)] = None
 
 
 class ObligationReviewed(ObligationEvent):

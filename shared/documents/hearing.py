@@ -20,6 +20,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import format_time_limit
 from shared.procedure.general_law import find_hearing_time_limits
 from shared.texts.paragraphs import format_paragraph_reference
+from shared.texts.standard_reasons import format_reasons_for_document
 
 PRELIMINARY_DECISION_KIND = "preliminary-decision"
 
@@ -32,7 +33,9 @@ def build_preliminary_decision(
     day = case.calendar.to_local_date(at)
     ground = find_refusal_ground(case.procedure, intent.ground, day)
     values = {
-        **build_decision_template_values(case, step.kind, intent.reasons.text, official, at),
+        **build_decision_template_values(
+            case, step.kind, format_reasons_for_document(intent.reasons.text), official, at
+        ),
         **({} if official else {"signers": (), "signed": ()}),
         "ground": to_bilingual_text(ground.title) if ground else None,
         "basis": describe_legal_basis(case, Refusal(step.code, intent.ground, at), is_preliminary=True),

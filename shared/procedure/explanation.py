@@ -7,7 +7,7 @@ from decimal import Decimal
 from itertools import groupby
 from typing import NamedTuple
 
-from shared.contracts.calculation import Calculation, ExplanationLine, FigureUsed
+from shared.contracts.calculation import Calculation, ExplainedSum, ExplanationLine, FigureUsed
 from shared.procedure.compiling import get_figure_code
 from shared.procedure.figures import get_reference_amount_title, translate_reference_amount_source
 from shared.procedure.form_fields import HOUSEHOLD_ROWS_CODE
@@ -15,7 +15,7 @@ from shared.procedure.format import Procedure
 from shared.procedure.obligations import GrantFacts
 from shared.texts.languages import Language
 from shared.texts.paragraphs import format_paragraph_reference
-from shared.texts.texts import format_month_run, load_display_names, split_into_month_runs
+from shared.texts.texts import format_months, load_display_names
 
 _PLACEHOLDER_PATTERN = re.compile(r"\{([^{}]+)\}")
 _NUMBER_PATTERN = re.compile(r"(-?[0-9.]+)(~?)")
@@ -31,7 +31,9 @@ class ExplainedLine(NamedTuple):
     source: str
 
 
-def render_explanation(procedure: Procedure, calculation: Calculation, language: Language) -> list[ExplainedLine]:
+def render_explanation(
+    procedure: Procedure, calculation: Calculation | ExplainedSum, language: Language
+) -> list[ExplainedLine]:
     renderer = _Renderer(procedure, language)
     lines = [*renderer.render_figures(calculation.figures), *map(renderer.render_line, calculation.lines)]
     if calculation.omitted_lines:
@@ -75,14 +77,14 @@ class _Renderer:
         for run in runs:
             figure, title = run[0], self.get_title(run[0].code)
             if sum(other[0].code == figure.code for other in runs) > 1:
-                title += f" ({self._describe_months([used.day for used in run])})"
+                title += f" ({format_months([used.day for used in run], self.language)})"
             source = getattr(translate_reference_amount_source(figure.code, figure.source), self.language)
             working = self.say("provisional") if figure.provisional else ""
             yield ExplainedLine(title, format_decimal(Decimal(figure.tenge), self.language), working, source)
 
     def render_line(self, line: ExplanationLine) -> ExplainedLine:
         scope = [self.describe_rows(self.rules[line.code].rows or "", line.rows)] if line.rows else []
-        scope += [self._describe_months(line.months)] if line.months else []
+        scope += [format_months(line.months, self.language)] if line.months else []
         title = self._get_title_of_line(line) + (f" ({'; '.join(scope)})" if scope else "")
         value, working = self._fill(line.value), self._fill(line.working)
         if line.kind in ("ground", "benefit"):
@@ -96,15 +98,14 @@ class _Renderer:
         noun = "person" if rows == HOUSEHOLD_ROWS_CODE else "row"
         return self.say(f"{noun}s" if len(numbers) > 1 else noun, numbers=listed)
 
-    def _describe_months(self, months: Sequence[date]) -> str:
-        return ", ".join(format_month_run(run, self.language) for run in split_into_month_runs(months))
-
     def _get_title_of_line(self, line: ExplanationLine) -> str:
         if line.kind == "rule":
             return self.get_title(line.code)
         if line.kind == "ground":
             ground = next(ground for ground in self.procedure.refusal_grounds if ground.code == line.code)
             return self.say("ground", title=ground.title)
+        if line.kind in ("breach", "repay"):
+            return self.say("obligation-breached" if line.kind == "breach" else "obligation-repay")
         assert self.procedure.gives
         return str(getattr(self.procedure.gives.get_benefit(line.code).title, self.language))
 

@@ -27,7 +27,7 @@ def build_explanation_lines(
         if isinstance(value, Unknown) or (isinstance(value, str) and not text_names.isdisjoint(outcome.formula.names)):
             continue
         assert outcome.branch
-        if kind == "payment" and isinstance(value, Fraction):
+        if kind in ("payment", "repay") and isinstance(value, Fraction):
             value = Fraction(round_half_up(value, TENGE_DECIMAL_PLACES))
         month = outcome.period.month if kind == "payment" else None
         month = find_month_of_rule(rule_set, outcome, is_indexed=is_indexed) if kind == "rule" else month

@@ -2,16 +2,21 @@
 
 from datetime import date
 from decimal import Decimal
+from fractions import Fraction
 from typing import NamedTuple
 
 from shared.calendar.deadline import ONE_DAY
+from shared.contracts.calculation import ExplainedSum, ExplanationLine, LineKind
 from shared.procedure.benefits import StatedAmount
 from shared.procedure.calculator import Calculator
+from shared.procedure.explanation_lines import build_explanation_lines
 from shared.procedure.obligations import Obligation
-from shared.rules.evaluation import Unknown
+from shared.rules.evaluation import Outcome, Unknown
+from shared.rules.expression import Name
 from shared.rules.functions import find_end_of_period
 from shared.rules.numbers import round_half_up
 from shared.rules.parsing import parse_expression
+from shared.rules.working import write_value
 from shared.texts.amounts import TENGE_DECIMAL_PLACES
 
 MAX_REVIEWS = 300
@@ -59,3 +64,37 @@ def check_breach(calculator: Calculator, obligation: Obligation) -> BreachFindin
         return BreachFinding(True)
     granted = calculator.grant.granted
     return BreachFinding(True, repay if granted is None else min(repay, round_half_up(granted, TENGE_DECIMAL_PLACES)))
+
+
+def explain_repayment(calculator: Calculator, obligation: Obligation) -> ExplainedSum | None:
+    """Return what `repay` gives before it is capped, or None if that is unknown. Raise as `check_breach` does."""
+    if obligation.breach is None or obligation.repay is None:
+        return None
+    breach = calculator.evaluate(obligation.code, parse_expression(obligation.breach))
+    repay = calculator.evaluate(obligation.code, parse_expression(obligation.repay))
+    if not isinstance(repay.value, Fraction):
+        return None
+    outcomes: dict[LineKind, list[Outcome]] = {"rule": calculator.evaluator.trace, "breach": [breach], "repay": [repay]}
+    lines, omitted = build_explanation_lines(calculator.procedure, outcomes, is_indexed=False)
+    return ExplainedSum(
+        sum=f"{round_half_up(repay.value, TENGE_DECIMAL_PLACES):.2f}",
+        figures=tuple(calculator.figures.values()),
+        lines=(*_name_inputs([*calculator.evaluator.trace, repay], calculator), *lines),
+        omitted_lines=omitted,
+    )
+
+
+def _name_inputs(outcomes: list[Outcome], calculator: Calculator) -> list[ExplanationLine]:
+    """A line's arithmetic has bare numbers, so each answer and each fact of the grant that it reads gets a line."""
+    rules = calculator.procedure.rule_set
+    values = {
+        node.name: value
+        for outcome in outcomes
+        for node, value in outcome.values.items()
+        if outcome.row is None and isinstance(node, Name) and isinstance(value, Fraction | date)
+    }
+    return [
+        ExplanationLine(kind="rule", code=name, value=write_value(value, name))
+        for name, value in values.items()
+        if name not in rules.rules and not rules.is_figure(name)
+    ]

@@ -161,9 +161,9 @@ refusal-intended:
   values: [number, "until:instant", ground, reasons]
   title: {kk: Сізге бас тартылуы мүмкін. Қарсылық білдіре аласыз, ru: Вам могут отказать. Вы можете возразить, en: We intend to refuse. You may object}
   text:
-    kk: "Біз № {number} өтініш бойынша бас тартуды жоспарлап отырмыз. Бұл түпкілікті шешім емес. Қарсылық білдірудің соңғы мерзімі: {until:instant}. Ол үшін жеке кабинетте «Қарсылық білдіру» батырмасын басыңыз немесе құжат тапсырған жерге келіп, жазбаша не ауызша айтыңыз. Негізі: {ground}. Себептері: {reasons}"
-    ru: "Мы намерены отказать по заявлению № {number}. Это не окончательное решение. Последний срок для возражения: {until:instant}. Нажмите «Возразить» в личном кабинете или придите туда, где подавали документы, и возразите письменно или устно. Основание: {ground}. Причины: {reasons}"
-    en: "We intend to refuse application {number}. This is not the final decision. You may object until {until:instant}. Press “Object” in your cabinet, or come to the counter and object in writing or in person. Ground: {ground}. Reasons: {reasons}"
+    kk: "Біз № {number} өтініш бойынша бас тартуды жоспарлап отырмыз. Бұл түпкілікті шешім емес. Қарсылық білдірудің соңғы мерзімі: {until:instant}. Келіспесеңіз, жеке кабинетте «Қарсылық білдіру» батырмасын басыңыз немесе құжат тапсырған жерге келіп, жазбаша не ауызша айтыңыз. Негізі: {ground}. Себептері: {reasons}"
+    ru: "Мы намерены отказать по заявлению № {number}. Это не окончательное решение. Последний срок для возражения: {until:instant}. Если вы не согласны, нажмите «Возразить» в личном кабинете или придите туда, где подавали документы, и возразите письменно или устно. Основание: {ground}. Причины: {reasons}"
+    en: "We intend to refuse application {number}. This is not the final decision. You may object until {until:instant}. If you disagree, press “Object” in your cabinet, or come to the counter and object in writing or in person. Ground: {ground}. Reasons: {reasons}"
   sms: &hearing-sms
     kk: "{number}: алдын ала шешім бар. Қарсылық білдіре аласыз. Соңғы мерзім: {due}. Тел. {phone}"
     ru: "{number}: есть предварительное решение. Вы можете возразить. Крайний срок: {due}. Тел. {phone}"
@@ -236,6 +236,17 @@ report-entered:
     kk: "Міндеттеме: {obligation}. Енгізілген мәліметтерді жеке кабинеттен немесе мекемеден көре аласыз."
     ru: "Обязательство: {obligation}. Внесённые сведения можно посмотреть в личном кабинете или в учреждении."
     en: "Obligation: {obligation}. You can read it in your cabinet or at the office."
+return-asked:
+  values: [obligation, sum]
+  title: {kk: "Есеп бойынша ақша қайтару керек", ru: "По отчёту нужно вернуть деньги", en: "By the report, there is money to return"}
+  text:
+    kk: "Міндеттеме: {obligation}. Есеп тіркелді, ондағы мәліметтер бойынша {sum} теңгені қайтару керек. Бұл талап емес: ақша қайтарылса, есепті қабылдауға болады. Есепті жеке кабинеттен немесе мекемеден көре аласыз; онда қате болса, бізге хабарлаңыз."
+    ru: "Обязательство: {obligation}. Отчёт зарегистрирован, по его данным нужно вернуть {sum} тенге. Это не требование: после возврата отчёт можно будет принять. Отчёт можно посмотреть в личном кабинете или в учреждении; если в нём ошибка, сообщите нам."
+    en: "Obligation: {obligation}. The report is recorded, and its figures leave {sum} tenge to return. This is not a demand: once the money is back, the report can be accepted. You can read the report in your cabinet or at the office; tell us if it has a mistake."
+  sms:
+    kk: "{number}: есебіңіз бойынша хабарлама бар. Жеке кабинетті ашыңыз немесе мекемеге хабарласыңыз. Тел. {phone}"
+    ru: "{number}: есть сообщение по вашему отчёту. Откройте личный кабинет или обратитесь в учреждение. Тел. {phone}"
+    en: "{number}: there is a notice about your report. Open your cabinet or contact the office. Tel. {phone}"
 report-accepted:
   values: [obligation]
   title: {kk: "Есеп қабылданды", ru: "Отчёт принят", en: "The report is accepted"}
@@ -338,7 +349,7 @@ objection-received:
     ru: Оно направлено сотруднику, который принимает решение. О решении мы вам сообщим.
     en: It was sent to the official who decides. We will tell you the decision.
 hearing-waived:
-  title: {kk: Сіз қосарыңыз жоқ екенін хабарладыңыз, ru: "Вы сообщили, что вам нечего добавить", en: You said that you have nothing to add}
+  title: {kk: Сіз қосымша айтарыңыз жоқ екенін хабарладыңыз, ru: "Вы сообщили, что вам нечего добавить", en: You said that you have nothing to add}
   text:
     kk: Шешім қарсылық білдіру мерзімі бітпей-ақ қабылдануы мүмкін. Оған шағым беру құқығыңыз сақталады.
     ru: Решение могут принять, не дожидаясь конца срока для возражения. Право обжаловать его у вас остаётся.
@@ -424,8 +435,8 @@ grant-paid:
   values: [sum, "day:day"]
   title: {kk: "Грант төленді", ru: "Грант выплачен", en: "The grant was paid"}
   text:
-    kk: "Мекеме сізге {sum} теңге төленгенін жазды (төлем күні: {day:day}). Ақшаны алмасаңыз, оның басшысына хабарлаңыз."
-    ru: "Учреждение записало, что {day:day} вам выплачено {sum} тенге. Если вы не получили деньги, сообщите его руководителю."
+    kk: "Мекеменің жазбасы бойынша сізге {sum} теңге төленді (төлем күні: {day:day}). Ақша түспесе, мекеме басшысына хабарлаңыз."
+    ru: "Учреждение записало, что {day:day} вам выплачено {sum} тенге. Если вы не получили деньги, сообщите руководителю учреждения."
     en: "The office recorded that {sum} tenge was paid to you on {day:day}. If you did not receive it, tell its head."
 grant-ordered-again:
   values: [sum]
@@ -539,12 +550,12 @@ benefit-indexed:
     ru: "Показатель, взятый для расчёта, уточнён. Теперь выплаты такие: {sum}. Излишне выплачено и подлежит возврату: {owed} тенге. Невозвращённое (до {withheld} тенге) удержат из следующих выплат этой помощи, если они будут."
     en: "A figure that the calculation used has been updated. The payments are now: {sum}. Overpaid, to be repaid: {owed} tenge. Unless you repay it, up to {withheld} tenge will be withheld from the next payments of this benefit, if there are any."
 grant-stopped:
-  values: [ground, owed]
+  values: [ground, months, owed]
   title: {kk: Төлем тоқтатылды, ru: Выплаты прекращены, en: The payments have stopped}
   text:
-    kk: "Негізі: {ground}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге."
-    ru: "Основание: {ground}. Излишне выплачено и подлежит возврату: {owed} тенге."
-    en: "Reason: {ground}. Overpaid, to be repaid: {owed} tenge."
+    kk: "Негізі: {ground}. Тоқтатылған айлардың ішінде төленгендері: {months}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге."
+    ru: "Основание: {ground}. Из прекращённых месяцев оплачены: {months}. Излишне выплачено и подлежит возврату: {owed} тенге."
+    en: "Reason: {ground}. Of the stopped months, these were paid: {months}. Overpaid, to be repaid: {owed} tenge."
   sms: *decision-sms
 right-stopped:
   values: [ground, "since:day"]

@@ -20,6 +20,12 @@ def translate_standard_reasons(reasons: str | None) -> dict[str, str] | None:
     return None
 
 
+def format_reasons_for_document(reasons: str | None) -> str | None:
+    """Return standard reasons in Kazakh and Russian, and typed ones as they are."""
+    standard = translate_standard_reasons(reasons)
+    return f"{standard['kk']}\n{standard['ru']}" if standard else reasons
+
+
 @cache
 def _compile_standard_reasons() -> list[tuple[re.Pattern[str], dict[Language, str]]]:
     """Return a pattern for each wording in each language, with today's templates of that wording in all languages."""

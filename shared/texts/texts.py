@@ -174,6 +174,11 @@ def format_month_run(months: Sequence[date], language: Language) -> str:
     return " – ".join(format_month(month, language) for month in dict.fromkeys((months[0], months[-1])))
 
 
+def format_months(months: Iterable[date], language: Language) -> str:
+    """Name ascending months, with each run of them as a range."""
+    return ", ".join(format_month_run(run, language) for run in split_into_month_runs(months))
+
+
 def _format_instant(at: datetime, language: Language) -> str:
     """Format a timestamp in its own UTC offset. Append "UTC" if the offset is zero."""
     clock = f"{at:%H:%M:%S}" if at.second else f"{at:%H:%M}"

@@ -77,7 +77,7 @@ Published rules, or an office's own settings: >
   ApplicationDecided.call Quorum.at_least CallBudget.CallBudgetOpened.call CallBudget.CallBudgetOpened.procedure
   CallBudget.CallBudgetOpened.provider CompetitionRules.at_least CompetitionRules.call CompetitionRules.criteria
   CompetitionRules.one_for CompetitionRules.procedure
-  OfficeDetailsSet.eligibility OfficeDetailsSet.office
+  OfficeDetailsSet.eligibility OfficeDetailsSet.office ProviderAccount.account ProviderAccount.bin
   OfficeDetailsSet.telephone TranslatedText.en TranslatedText.kk TranslatedText.ru
 
 A digest, a list of digests, or a document's address or format: >

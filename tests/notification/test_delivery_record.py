@@ -3,6 +3,8 @@
 A refusal is announced on Thursday 5 March 2026, and Monday the 9th is a day off.
 """
 
+from datetime import date
+
 import pytest
 
 from services.notification.cabinet.state import build_application_state
@@ -11,7 +13,7 @@ from services.notification.delivery.papers import build_letter
 from services.notification.tracking.notices import list_undelivered_notices
 from shared.case.disputes.grievances import list_contestable_decisions
 from shared.case.disputes.hearing import find_latest_hearing
-from shared.contracts.commission import GrantStopped
+from shared.contracts.commission import GrantStopped, PaymentMade, PaymentSentBack
 from shared.contracts.conversation import MessagePosted
 from shared.contracts.delivery import (
     EarlyDecisionKept,
@@ -173,6 +175,17 @@ def test_time_to_complain_about_a_stop_runs_from_its_delivery():
     record(story, stopped, "post 18")
     assert list_contestable_decisions(story.case, from_delivery=True)[0].complain_by == local_time("2026-06-18 18:30")
     assert list_contestable_decisions(story.case)[0].complain_by == local_time("2026-06-11 18:30")
+
+
+def test_stop_names_the_overpaid_months():
+    story = CaseOfToday().bring_to_decision().grant()
+    months = tuple(date(2026, month, 1) for month in (3, 4, 5, 6))
+    story.add(PaymentMade(happened_at=march("10 15:00"), months=months, sum="400.00"))
+    story.add(PaymentSentBack(happened_at=march("10 16:00"), month=months[-1], sum="100.00", owed="0.00"))
+    story.add(GrantStopped(happened_at=march("11 10:00"), ground="", since=months[1], owed="200.00"))
+    [notice] = list_undelivered_notices(story.case)[-1:]
+    text = build_letter(story.case, notice, specimen=False).values["text"]["ru"]
+    assert "оплачены: апрель 2026 – май 2026. Излишне выплачено и подлежит возврату: 200 тенге." in text
 
 
 def test_nobody_is_sent_to_a_recipient_who_has_died():

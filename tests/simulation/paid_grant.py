@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from decimal import Decimal
 
+from tests.documents.pdf_text import extract_pdf_text
 from tests.simulation.history import load_history, replay
 from tests.simulation.inspection import verify_installation
 from tests.simulation.invariants import audit
@@ -84,6 +85,12 @@ class Grant:
             world.get_token("official", "intake A"), "POST", path, json={"reason": "Text"}
         )
         return response.json()["code"]
+
+    async def read_latest_paper(self, kind: str) -> str:
+        world = self.player.world
+        papers = await self.read(f"{INTAKE}/applications/{{}}/papers")
+        *_, href = (paper["href"] for paper in papers if paper["kind"] == kind)
+        return extract_pdf_text((await world.office.send(world.get_token("official", "intake A"), "GET", href)).content)
 
     async def read_next_step(self) -> str:
         return (await self.read("/api/notification/v1/applications/{}"))["next_step"]["action"]

@@ -1,5 +1,6 @@
 """Reports and demands, with dates and sums worked out from the rules. Every history begins on Monday 2 November 2026."""
 
+import re
 from dataclasses import replace
 from decimal import Decimal
 
@@ -87,6 +88,7 @@ async def test_breach_stops_a_benefit_until_the_demand_is_withdrawn(office: Offi
     await grant.report("5000")
     assert not await grant.attempt("accept-report")
     assert (await grant.read_review())["return_to_close"] is None
+    assert await grant.read_next_step() == "review-report"
     await grant.do("record-breach")
     assert await grant.read_tasks() == ["decide_breach"]
     assert not await grant.attempt("intend-demand-for-breach", sum="5000.01")
@@ -184,9 +186,13 @@ async def test_report_is_accepted_while_the_unspent_rest_is_back(office: Office)
     assert not await grant.attempt("accept-report")
     review = await grant.read_review()
     assert (review["shows_breach"], review["return_to_close"]["sum"]) == (True, "50000.00")
+    assert await grant.read_next_step() == "return-money"
+    *_, message = (await grant.read("/api/notification/v1/applications/{}"))["messages"]
+    assert (message["template"], re.sub(r"\D", "", message["text"])) == ("return-asked", "50000")
     await grant.do("record-voluntary-contract-return", "commission A", sum="50000")
     review = await grant.read_review()
     assert (review["shows_breach"], review["return_to_close"]) == (False, None)
+    assert await grant.read_next_step() == "review-report"
     assert await grant.send_plain_breach() == "nothing-left-to-return"
     await grant.do("accept-report")
     assert await grant.read_next_step() == "closed"
@@ -215,6 +221,53 @@ async def test_returned_saving_does_not_settle_a_breach_beyond_it(office: Office
     review = await grant.read_review()
     assert (review["state"], review["return_to_close"]) == ("breached", None)
     await grant.do("intend-demand-for-breach", sum="599000")
+
+
+async def test_papers_show_the_calculation_and_what_came_back_since(office: Office) -> None:
+    grant = await Grant.start(office, PAID_INNOVATION)
+    await grant.report_spending("450000")
+    await grant.do("record-breach")
+    await grant.do("intend-demand-for-breach")
+    await grant.do("record-voluntary-contract-return", "commission A", sum="30000")
+    announcement = await grant.read_latest_paper("grant-announcement")
+    await grant.hear_and_decide()
+    demand = await grant.read_latest_paper("demand")
+    for text in (announcement, demand):
+        assert "Назначенная сумма: 600 000" in text
+        assert "К возврату: 150 000 (600 000 − 450 000)" in text
+        assert "определил руководитель" not in text
+    assert "Вычитается" not in announcement
+    assert "Вычитается уже возвращённое или потребованное: 30 000 тенге" in demand
+
+
+async def test_papers_show_the_executors_reason_for_a_sum_that_the_head_states(office: Office) -> None:
+    grant = await Grant.start(office, PAID_INNOVATION)
+    await grant.report_spending("600000")
+    await grant.do("record-breach", reason="No job was created")
+    await grant.do("intend-demand-for-breach", sum="250000", reasons="The contract is broken")
+    text = await grant.read_latest_paper("grant-announcement")
+    assert "Что показала проверка отчёта No job was created" in text
+    assert "Сумму определил руководитель" in text
+    assert "оставшегося за вами: 600 000 тенге" in text
+
+
+async def test_papers_of_a_stop_name_the_missed_report_and_the_paid_months(office: Office) -> None:
+    grant = await Grant.start(office, PAID_BENEFIT)
+    await grant.wait(29)
+    await grant.wait(42)
+    await grant.do("intend-demand-for-breach", sum="5000", stop_since="2026-11-02")
+    text = await grant.read_latest_paper("grant-announcement")
+    assert "Отчёт не сдан. Последний день для него: 31 декабря 2026 года" in text
+    assert "Из прекращаемых месяцев оплачены: ноябрь 2026" in text
+
+
+async def test_demand_names_the_account_that_was_typed_for_the_contract(office: Office) -> None:
+    typed = {"requisites.provider.account": "KZ86125KZT5004100100", "requisites.provider.bin": "100140000003"}
+    completion = Move("complete-contract", at="commission A", enter=typed)
+    grant = await Grant.start(office, [*PAID_INNOVATION[:20], completion, *PAID_INNOVATION[20:]])
+    await grant.do("intend-demand", sum="1000")
+    await grant.hear_and_decide()
+    assert "БИН 100140000003. Счёт (ИИК): KZ86125KZT5004100100." in await grant.read_latest_paper("demand")
 
 
 async def test_erasure_blanks_what_a_successor_inherited(office: Office) -> None:

@@ -13,6 +13,7 @@ from shared.contracts.commission import (
     ContractDrawn,
     ContractPartySigned,
     ContractSigned,
+    ProviderAccount,
 )
 from shared.contracts.common import PublicFact, StepDone
 from shared.contracts.personal import known_codes
@@ -67,6 +68,7 @@ def _build_contract_signed_event(
     """Build the single integration event that reports both the last signature and the contract's coming into force."""
     party, signature = list(contract.signatures.items())[-1]
     step = _build_signature_step_data(contract, party, event.at, work)
+    typed = contract.entered_requisites.get("provider", {})
     return ContractSigned(
         happened_at=event.at,
         step=step,
@@ -74,6 +76,9 @@ def _build_contract_signed_event(
         digest=contract.digest,
         scan=signature.scan,
         codes=known_codes({"contract": contract.code}),
+        provider_account=ProviderAccount(account=typed["account"], bin=typed.get("bin"))
+        if "account" in typed
+        else None,
     )
 
 

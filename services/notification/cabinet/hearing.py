@@ -27,6 +27,7 @@ from shared.procedure.general_law import find_revocation_rule
 from shared.texts.amounts import format_money
 from shared.texts.languages import LANGUAGES
 from shared.texts.paragraphs import format_paragraph_reference
+from shared.texts.standard_reasons import translate_standard_reasons
 
 
 class ObjectionResponse(BaseModel):
@@ -143,7 +144,7 @@ def select_hearing_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
                 "number": case.registered.number,
                 "until": case.format_local_time(body.object_until),
                 "ground": get_refusal_ground_title(case.procedure, body.ground) if body.ground else None,
-                "reasons": body.reasons.text,
+                "reasons": translate_standard_reasons(body.reasons.text) or body.reasons.text,
             }
         case RevocationIntended():
             until = case.format_local_time(body.object_until)

@@ -32,7 +32,7 @@ from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.money.fee import is_unpaid_fee_reported_after_admission
-from shared.case.money.payment_status import withholds_debts
+from shared.case.money.payment_status import list_paid_months, withholds_debts
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.contracts.case import ApplicationWithdrawn, CaseResumed, CaseSuspended, TermExtended, WithdrawalDeclined
 from shared.contracts.commission import (
@@ -76,7 +76,7 @@ from shared.procedure.messages import load_built_in_messages
 from shared.texts.amounts import format_money
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import LANGUAGES
-from shared.texts.texts import load_display_names
+from shared.texts.texts import format_months, load_display_names
 
 SIGN_CONTRACT_STEP_KIND = "sign-contract"
 MessageTemplateParams = Mapping[str, Any]
@@ -446,7 +446,17 @@ def _build_benefit_stopped_message(case: Case, body: GrantStopped) -> tuple[str,
     note = build_how_to_complain_params(case, body)
     if determined and determined.gives and determined.gives.last:
         return "right-stopped", {**ground, "since": body.since.isoformat(), **note}
-    return "grant-stopped", {**ground, **build_amount_owed_params(case, body.owed), **note}
+    owed = build_amount_owed_params(case, body.owed)
+    return "grant-stopped", {**ground, **(_build_overpaid_months_params(case, body) if owed else {}), **owed, **note}
+
+
+def _build_overpaid_months_params(case: Case, stop: GrantStopped) -> MessageTemplateParams:
+    """An imported case or a successor does not hold all the payments, so it names no months."""
+    if case.registered.takeover or case.registered.predecessors:
+        return {}
+    known = case.copy_with_events(event for event in case.events.values() if event.at <= stop.happened_at)
+    months = [month for month in list_paid_months(known) if stop.since <= month]
+    return {"months": {language: format_months(months, language) for language in LANGUAGES}} if months else {}
 
 
 def build_amount_owed_params(case: Case, amount: str) -> MessageTemplateParams:

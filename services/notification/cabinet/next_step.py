@@ -87,6 +87,12 @@ def _describe(turn: str, action: str, due: str | None = None) -> dict[str, Any]:
     return {"turn": turn, "action": action, "title": title, "how": None, "due": due}
 
 
+def omit_what_turn_repeats(message: dict[str, Any]) -> dict[str, Any]:
+    """Leave out the deadline and the place, which `describe_turn` states. An act's own sentence may say more."""
+    repeated = () if "says" in message else ("due", "until", "place")
+    return {**message, "params": {name: value for name, value in message["params"].items() if name not in repeated}}
+
+
 def describe_turn(case: Case, turn: ApplicantTurn, language: Language, *, is_undelivered: bool = False) -> str:
     """Return the paragraph with which a letter or an e-mail tells the applicant what to do.
 

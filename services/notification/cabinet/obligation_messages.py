@@ -56,6 +56,8 @@ def _describe_review_event(case: Case, body: ObligationEvent) -> SelectedMessage
         case ObligationReviewed():
             due = {"due": case.format_local_time(body.due)} if body.due else {}
             return f"report-{body.outcome}", {"reason": body.reason.text, **due} if body.reason else {}
+        case ObligationReported(to_return=str(amount)):
+            return "return-asked", {"sum": format_money(amount)}
         case ObligationReported(is_by_official=True):
             return "report-entered", {}
     return "report-received", {}

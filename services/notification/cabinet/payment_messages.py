@@ -82,7 +82,7 @@ def _select_contract_balance_message(case: Case, body: ContractBalanceChanged) -
 
 
 def claims_money(message: Mapping[str, Any]) -> bool:
-    return "owed" in message["params"] or message["template"] in ("grant-owed", "repayment-demanded")
+    return "owed" in message["params"] or message["template"] in ("grant-owed", "repayment-demanded", "return-asked")
 
 
 def format_money_for_message(amount: str) -> str | None:

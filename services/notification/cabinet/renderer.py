@@ -15,7 +15,7 @@ from shared.texts.texts import get_display_name_for_code
 
 MISSING_PARAMETER_TEXT = "–"
 """Shown in a message title in place of a template parameter that the case's events do not provide."""
-APPENDED_PARAGRAPHS = ("answers", "coming_money", "next_step")
+APPENDED_PARAGRAPHS = ("complaint_note", "answers", "coming_money", "next_step")
 """The parameters that follow a message's text as paragraphs, even if the regulation has its own text."""
 SENTENCE_BREAK_PATTERN = re.compile("(?<=[.!?}]) (?=[A-ZА-ЯЁӘІҢҒҮҰҚӨҺ])")
 """Matches the space between two sentences of a message."""
@@ -59,8 +59,6 @@ class LocalisedValueRenderer:
             "text": load_built_in_messages()[template].text.text_by_language,
         }
         title, text = (_parse_sentences(texts[part][self.language]) for part in ("title", "text"))
-        if "complaint_note" in values:
-            text = (*text, *_parse_sentences("{complaint_note}"))
         sentences = (s for s in text if all(name in values for _, name, _ in s if name))
         body = " ".join(self._fill_sentence_placeholders(sentence, values) for sentence in sentences)
         return {

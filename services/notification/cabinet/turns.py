@@ -42,6 +42,7 @@ ApplicantAction = Literal[
     "answer-expert",
     "give-account",
     "repay",
+    "return-money",
     "report",
 ]
 
@@ -65,7 +66,7 @@ def list_applicant_turns(case: Case) -> list[ApplicantTurn]:
         *_iter_unanswered_questions(case),
         *_iter_account_requests(case),
         *_iter_unpaid_demands(case),
-        *_iter_awaited_reports(case),
+        *_iter_turns_of_reviews(case),
     ]
 
 
@@ -131,9 +132,12 @@ def _iter_unpaid_demands(case: Case) -> Iterator[ApplicantTurn]:
             yield ApplicantTurn("repay", request.notice, request.told_due, request.term)
 
 
-def _iter_awaited_reports(case: Case) -> Iterator[ApplicantTurn]:
+def _iter_turns_of_reviews(case: Case) -> Iterator[ApplicantTurn]:
     """Before its reminder, a report is the next step only under a contract that is paid."""
-    for review in (one for one in list_open_reviews(case) if one.awaits_report):
+    reviews = list_open_reviews(case)
+    for review in (one for one in reviews if one.awaits_return):
+        yield ApplicantTurn("return-money", next(event.id for event in review.events if event.body is review.report))
+    for review in (one for one in reviews if one.awaits_report):
         if request := review.request:
             yield ApplicantTurn("report", request.notice, request.told_due, request.term)
         elif not case.procedure.gives and collect_grant_facts(case).paid:

@@ -4,7 +4,7 @@ from typing import Any
 
 from services.notification.cabinet.documents import build_letter_values
 from services.notification.cabinet.messages import get_main_result_document_code
-from services.notification.cabinet.next_step import describe_turn
+from services.notification.cabinet.next_step import describe_turn, omit_what_turn_repeats
 from services.notification.cabinet.titles import join_document_titles
 from services.notification.cabinet.turns import find_turn_of_notice
 from services.notification.tracking.notices import Notice
@@ -71,9 +71,8 @@ def build_letter(case: Case, notice: Notice, specimen: bool) -> PdfDocument:
             language: describe_turn(case, turn, language, is_undelivered=notice.delivery is None)
             for language in LANGUAGES
         }
-        repeated = () if "says" in message else ("due", "until", "place")  # An act's own sentence may say more.
-        params = {name: value for name, value in message["params"].items() if name not in repeated}
-        message = {**message, "params": {**params, "next_step": step}}
+        message = omit_what_turn_repeats(message)
+        message["params"]["next_step"] = step
     values = build_letter_values(case, message, notice.trigger.at) | {"given": _list_headlines(case, notice)}
     return PdfDocument("notice", case.edition, case.calendar.to_local_date(notice.trigger.at), values, specimen)
 

@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from services.notification.cabinet.documents import describe_how_to_complain_or_reapply
 from services.notification.cabinet.messages import build_applicant_messages
-from services.notification.cabinet.next_step import describe_turn
+from services.notification.cabinet.next_step import describe_turn, omit_what_turn_repeats
 from services.notification.cabinet.payment_messages import claims_money
 from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.cabinet.turns import list_applicant_turns
@@ -86,7 +86,6 @@ async def compose_email_to_applicant(
     content = next((m for m in build_applicant_messages(case) if m["id"] == str(message)), None)
     if not address or content is None:
         return None
-    rendered = LocalisedValueRenderer(language, ZoneInfo(case.edition.act.zone)).render(content)
     remedies = await load_and_add_appeal_authority_to_texts(
         work, case.edition, describe_how_to_complain_or_reapply(case, message) or {}
     )
@@ -95,6 +94,9 @@ async def compose_email_to_applicant(
         for turn in list_applicant_turns(case)
         if turn.notice == message or (event and is_notice_of_decision(event))
     ]
+    if turns and turns[0].notice == message:
+        content = omit_what_turn_repeats(content)
+    rendered = LocalisedValueRenderer(language, ZoneInfo(case.edition.act.zone)).render(content)
     paragraphs = [
         rendered["text"],
         *(describe_turn(case, turn, language) for turn in turns[:1]),
@@ -140,7 +142,7 @@ def build_email_footer(case: Case, office: OfficeDetailsSet | None, language: La
     lines = [getattr(case.procedure.provider.title, language)]
     if office:
         lines += [getattr(office.address, language), getattr(office.hours, language), format_phone(office.telephone)]
-    lines += [getattr(name, language) for name in (display_names.service, display_names.short)]
+    lines += dict.fromkeys(getattr(name, language) for name in (display_names.service, display_names.short))
     return "\n".join([*lines, case.registered.number, *_build_case_link_lines(case)])
 
 

@@ -43,6 +43,7 @@ NoticeKind = Literal[
     "demand-hearing",
     "demand",
     "report",
+    "return",
 ]
 KIND_BY_TEMPLATE: Mapping[str, NoticeKind] = {
     "refusal-intended": "refusal-hearing",
@@ -66,6 +67,7 @@ KIND_BY_TEMPLATE: Mapping[str, NoticeKind] = {
     "repayment-demanded": "demand",
     "report-asked": "report",
     "report-returned": "report",
+    "return-asked": "return",
     "benefit-ends": "benefit-end",
 }
 

@@ -1,5 +1,6 @@
 """Reads a granted benefit's payment status from integration events. Only commission calculates it."""
 
+from collections import Counter
 from collections.abc import Iterable
 from datetime import date
 from decimal import Decimal
@@ -21,6 +22,7 @@ from shared.contracts.money import (
     BenefitEvent,
     MoneyMovement,
     PaymentReturnCancelled,
+    PaymentWithheld,
     RepaymentCancelled,
     ShareChanged,
     Standing,
@@ -137,6 +139,13 @@ def list_uncancelled_returns(case: Case) -> list[PaymentSentBack]:
                 latest = {r.month: r for r in returns if r.month in months and r.payment in (None, payment)}
                 returns = [r for r in returns if latest.get(r.month) is not r]
     return returns
+
+
+def list_paid_months(case: Case) -> list[date]:
+    """Return the months for which money was sent or withheld in this case, unless the bank has sent it back."""
+    payments = (event.body for event in case.events.values() if isinstance(event.body, PaymentMade | PaymentWithheld))
+    sent = Counter(month for payment in payments for month in payment.months)
+    return sorted(sent - Counter(one.month for one in list_uncancelled_returns(case)))
 
 
 def get_latest_payment_change_per_recipient(rows: Iterable[EventRow], keys: KeyRing) -> dict[UUID, ShareChanged]:

@@ -98,6 +98,12 @@ class ObligationReview:
         return self.state in ("due", "returned")
 
     @property
+    def awaits_return(self) -> bool:
+        """Whether the recipient was asked to return a sum by the handed-in report, and has not returned all of it."""
+        report = self.report if self.state == "handed-in" else None
+        return bool(report and report.to_return and not self.is_made_good(Decimal(report.repay or 0)))
+
+    @property
     def due(self) -> datetime | None:
         request = self.request
         return request.told_due if request else self.calculate_deadline()

@@ -8,7 +8,7 @@
 
 Сіздің #said.received.kk № #said.application #claim.your-kk бойынша #named(said.service.kk) мемлекеттік қызметі аясында *сізге төмендегі талап қойылады.* Бұл ниет туралы хабарланған күн: #said.announced.kk.
 
-#ru[#claim.your-ru № #said.application #said.received.ru на государственную услугу #named(said.service.ru): *вам предъявляется следующее требование.* О намерении объявлено #said.announced.ru.]
+#ru[#claim.on-your-ru № #said.application #said.received.ru на государственную услугу #named(said.service.ru) *вам предъявляется следующее требование.* О намерении объявлено #said.announced.ru.]
 
 #demanded(said.demand, if "repay_within" in said {
   (both([Қайтару мерзімі], [Срок возврата]), both(

@@ -167,7 +167,7 @@
 #let columns-of(..captions) = table.header(..captions.pos().map(c => strong(both(..c))))
 #let values(..rows, width: 52mm) = table(columns: (width, 1fr), align: left, ..rows.pos().map(r => (r.at(0), strong(r.at(1)))).flatten())
 #let numbered(rows) = rows.enumerate(start: 1).map(((n, row)) => (str(n), ..row)).flatten()
-// What a demand takes. `due` is its row for the deadline, once the demand is made.
+// What a demand takes, and how its sum arose. `due` is its row for the deadline, once the demand is made.
 #let demanded(terms, ..due) = {
   set par(justify: false)
   values(
@@ -177,6 +177,17 @@
     ..(if "stop_since" in terms { ((both([Көмек тоқтатылатын күн], [Помощь прекращается с]), terms.stop_since),) }))
   if "stop_since" in terms {
     block(both([Тоқтатылған айлар үшін төленгені де қайтарылуға тиіс.], [Выплаченное за прекращённые месяцы также подлежит возврату.]))
+  }
+  let basis = said.at("demand_basis", default: (kk: (), ru: (), finding: none))
+  if basis.kk.len() > 0 {
+    caption([Сома қалай анықталды], [Как определена сумма])
+    set text(size: 9pt)
+    table(columns: (1fr, 1fr), align: left + top, inset: 3.5pt,
+      ..basis.kk.zip(basis.ru).map(((k, r)) => (capital(k), ru(capital(r)))).flatten())
+  }
+  if basis.finding != none {
+    caption([Есепті тексеру нәтижесі], [Что показала проверка отчёта])
+    quoted(basis.finding)
   }
 }
 

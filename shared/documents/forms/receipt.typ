@@ -6,13 +6,18 @@
 
 #letterhead()
 #let old = said.at("takeover", default: none)
-#if old == none { titled([Құжаттардың қабылданғаны туралы қолхат № #said.number], [Расписка о приёме документов]) } else {
+#let anew = said.at("anew", default: none)
+#if anew != none { titled([Өтініштің қайта тіркелгені туралы қолхат № #said.number], [Расписка о повторной регистрации заявления]) } else if old == none { titled([Құжаттардың қабылданғаны туралы қолхат № #said.number], [Расписка о приёме документов]) } else {
   titled([Істің көшірілгені туралы қолхат № #said.number], [Расписка о переносе дела])
 }
 #values(width: 46mm,
   (both([Мемлекеттік қызмет], [Государственная услуга]), pair(said.service)),
   (both([Өтініш беруші], [Заявитель]), [#said.applicant.name, #said.applicant.number.kk]),
-  ..if old == none {(
+  ..if anew != none {(
+    (both([Өтініш берілді], [Заявление подано]), pair(anew.applied)),
+    (both([Бұрынғы іс], [Прежнее дело]), [№ #anew.earlier]),
+    (both([Қайта тіркелді], [Зарегистрировано заново]), pair(said.registered)),
+  )} else if old == none {(
     (both([Құжаттар қабылданды], [Документы приняты]), pair(said.received)),
     (both([Тіркелді], [Зарегистрировано]), pair(said.registered)),
   )} else {(
@@ -22,13 +27,13 @@
   )},
 )
 
-#if old == none { part([Қабылданған құжаттар], [Принятые документы]) }
+#if anew != none { part([Бұрынғы істегі құжаттар], [Документы из прежнего дела]) } else if old == none { part([Қабылданған құжаттар], [Принятые документы]) }
 #if old == none { table(columns: (8mm, 1fr, 42mm), align: (center, left, left),
   columns-of(([№], []), ([Құжат], [Документ]), ([Түрі], [Вид])),
   ..numbered(said.documents.map(d => (pair(d.title),
     if d.sheets == none { both("электрондық көшірме" + files-of(d).kk, "электронная копия" + files-of(d).ru) } else { both([#d.sheets парақ], [#d.sheets л.]) })))) }
 
-#if said.documents.len() > 0 and said.documents.all(d => d.compared) {
+#if anew == none and said.documents.len() > 0 and said.documents.all(d => d.compared) {
   both([Әр құжат түпнұсқасымен салыстырылды, түпнұсқалар қайтарылды.], [Каждый документ сверен с оригиналом, оригиналы возвращены.])
 }
 
@@ -58,6 +63,8 @@
   ]
 }
 
-#if said.clerk != none { signers((said.clerk,)) } else if old == none {
+#if anew != none {
+  both([Құжаттарды қайта тапсырудың қажеті жоқ.], [Подавать документы заново не нужно.])
+} else if said.clerk != none { signers((said.clerk,)) } else if old == none {
   both([Құжаттар портал арқылы берілді, оларды жүйе тіркеді.], [Документы поданы через портал и зарегистрированы системой.])
 }

@@ -40,7 +40,9 @@ give-account-how:
   ru: Обратитесь в учреждение, чтобы указать или подтвердить счёт.
   en: Contact the office to give or confirm your account.
 repay: {kk: "Талап етілген соманы қайтарыңыз", ru: "Верните потребованную сумму", en: "Return the demanded sum"}
-repay-how: {kk: "Ақшаны мекеменің шотына аударыңыз.", ru: "Переведите деньги на счёт учреждения.", en: "Transfer the money to the office's account."}
+repay-how: &transfer {kk: "Ақшаны мекеменің шотына аударыңыз.", ru: "Переведите деньги на счёт учреждения.", en: "Transfer the money to the office's account."}
+return-money: {kk: "Есеп бойынша ақшаны қайтарыңыз", ru: "Верните деньги по отчёту", en: "Return the money by your report"}
+return-money-how: *transfer
 report: {kk: "Есеп тапсырыңыз", ru: "Сдайте отчёт", en: "Hand in the report"}
 report-how: *cabinet-or-counter
 decide: {kk: Шешім күтілуде, ru: Ожидается решение, en: A decision is awaited}

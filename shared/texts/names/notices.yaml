@@ -4,6 +4,7 @@ revocation-hearing: {kk: Күшін жою туралы алдын ала шеш
 demand-hearing: {kk: "Талап туралы алдын ала шешім", ru: "Предварительное решение о требовании", en: "Announcement of a demand"}
 demand: {kk: "Алушыға қойылған талап", ru: "Требование к получателю", en: "Demand on the recipient"}
 report: {kk: "Есеп тапсыру туралы сұрау", ru: "Просьба сдать отчёт", en: "Request for a report"}
+return: {kk: "Есеп бойынша ақшаны қайтару туралы сұрау", ru: "Просьба вернуть деньги по отчёту", en: "Request to return money by a report"}
 reduction-hearing: {kk: Азайту туралы алдын ала шешім, ru: Предварительное решение об уменьшении, en: Announcement of a reduction}
 decision: {kk: Өтініш бойынша шешім, ru: Решение по заявлению, en: Decision on the application}
 stop: {kk: Көмекті тоқтату, ru: Прекращение помощи, en: Stop of the benefit}

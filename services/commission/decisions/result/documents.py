@@ -42,7 +42,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names, get_participant_title
 from shared.procedure.kinds import APPLICANT_PARTY_CODE
 from shared.refusal import NotFound
-from shared.texts.standard_reasons import translate_standard_reasons
+from shared.texts.standard_reasons import format_reasons_for_document
 
 SERVICE_PROVIDER_PARTY_CODE = "provider"
 CONTRACT_PARTIES = (SERVICE_PROVIDER_PARTY_CODE, APPLICANT_PARTY_CODE)
@@ -78,8 +78,7 @@ async def store_result_documents(
     signature: str | None,
 ) -> dict[str, StoredDocument]:
     """Render and store the result documents that are to be signed, and return them by kind."""
-    if standard := translate_standard_reasons(reasons):
-        reasons = f"{standard['kk']}\n{standard['ru']}"
+    reasons = format_reasons_for_document(reasons)
     case, additions, stored = requisites.case, requisites.build_party_details_not_in_settings(), {}
     for kind in terms.papers:
         document = _build_result_document_of_kind(

@@ -30,6 +30,7 @@ from shared.procedure.display_names import (
     get_participant_title,
     get_signer_title,
 )
+from shared.texts.paragraphs import format_paragraph_reference
 
 
 def build_receipt(case: Case, clerk: str | None, code: OneTimeCodeOnReceipt | None, specimen: bool) -> PdfDocument:
@@ -60,6 +61,9 @@ def build_receipt(case: Case, clerk: str | None, code: OneTimeCodeOnReceipt | No
         record, issued_at = registered.old_record, takeover.at
         old = {"file": record.file if record else "–", "number": (record and record.number) or "–"}
         values |= {"clerk": None, "takeover": {"at": format_datetime_in_case_time_zone(case, takeover.at), **old}}
+    elif registered.predecessors and registered.receipt_form > 1:
+        applied = format_datetime_in_case_time_zone(case, case.applied_at)
+        values["anew"] = {"earlier": registered.predecessors[-1].number, "applied": applied}
     return PdfDocument("receipt", case.edition, _to_local_date(case, issued_at), values, specimen)
 
 
@@ -165,13 +169,19 @@ def _build_receipt_deadline_rows(case: Case) -> list[dict[str, Any]]:
                 registered.step.paragraph,
             )
         )
-    if total:
+    if total and registered.total_due:  # A receipt that was issued without this row keeps its text.
         deadlines.append((None, get_overall_case_deadline(case)[0], total.paragraph))
     return [
-        {"what": title, "due": format_datetime_in_case_time_zone(case, due), "paragraph": paragraph or "–"}
+        {"what": title, "due": format_datetime_in_case_time_zone(case, due), "paragraph": _cite(case, paragraph)}
         for title, due, paragraph in deadlines
         if due
     ]
+
+
+def _cite(case: Case, paragraph: str | None) -> str:
+    if paragraph is None or case.registered.receipt_form == 1:
+        return paragraph or "–"
+    return "\n".join(dict.fromkeys(format_paragraph_reference(paragraph, language) for language in ("kk", "ru")))
 
 
 def _to_local_date(case: Case, at: datetime) -> Any:

@@ -8,11 +8,10 @@ from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.obligation import schemas
-from services.intake.cases.obligation.answers import check_report_for_breach
+from services.intake.cases.obligation.answers import can_close_by_return, check_report_for_breach
 from services.intake.cases.obligation.promises import compare_with_promises
 from shared.case.case import Case
 from shared.case.corrections import list_digests_of_removed_files
-from shared.case.loading import load_case_with_predecessors
 from shared.case.money.demands import (
     Demand,
     build_demand_paper_path,
@@ -21,7 +20,6 @@ from shared.case.money.demands import (
     list_demands,
 )
 from shared.case.money.figures import load_entered_reference_amounts
-from shared.case.money.revocable_sum import calculate_kept_sum
 from shared.case.obligations.grant import collect_answers_of_grant, list_names_of_grant
 from shared.case.obligations.periods import build_request_to_repay
 from shared.case.obligations.reviews import ObligationReview, list_reviews_to_show
@@ -84,10 +82,7 @@ async def _describe_review(
 async def _describe_return(
     work: UnitOfWork, review: ObligationReview, amount: Decimal, language: Language
 ) -> schemas.ReturnToClose | None:
-    """No return settles an obligation that has a `stop`, and nobody is asked for more than they have got and kept."""
-    if review.is_closed or review.obligation.stop:
-        return None
-    if not 0 < amount <= calculate_kept_sum(await load_case_with_predecessors(work, review.case)):
+    if not await can_close_by_return(work, review, amount):
         return None
     return schemas.ReturnToClose(sum=f"{amount:.2f}", how=(await describe_how_to_repay(work, review.case))[language])
 

@@ -1,5 +1,6 @@
 """Command handlers for the reviews of a recipient's obligations."""
 
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 from decimal import Decimal
 from uuid import UUID
@@ -8,7 +9,7 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.handlers import load_current_case
 from services.intake.cases.conversation.access import authorize_message_sender
 from services.intake.cases.obligation import commands, refusals
-from services.intake.cases.obligation.answers import accept_report_answers, check_report_for_breach
+from services.intake.cases.obligation.answers import accept_report_answers, can_close_by_return, check_report_for_breach
 from shared.calendar.deadline import ONE_DAY
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
@@ -64,8 +65,19 @@ async def report_on_obligation(
         scans=scans,
         is_by_official=sender == "office",
     )
-    work.record_integration_event(case.subject, report)
+    work.record_integration_event(case.subject, await _add_sum_to_return(work, found, report))
     return case.subject
+
+
+async def _add_sum_to_return(
+    work: UnitOfWork, review: ObligationReview, report: ObligationReported
+) -> ObligationReported:
+    repay = (await check_report_for_breach(work, replace(review, report=report))).repay
+    if repay is None:
+        return report
+    uncovered = repay - review.covered
+    to_return = f"{uncovered:.2f}" if await can_close_by_return(work, review, uncovered) else None
+    return report.model_copy(update={"repay": f"{repay:.2f}", "to_return": to_return})
 
 
 @router.command("/acceptance", "Accept the report", roles=[Role.EXECUTOR])

@@ -2,13 +2,14 @@
 
 from fastapi import Request
 
+from services.intake.disputes.revocation.demand_basis import add_demand_basis
 from services.intake.disputes.revocation.demand_terms import describe_demand
 from shared.case.case import Case
 from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.money.demands import DEMAND_DOCUMENT_KIND, Demand, list_demands
 from shared.case.obligations.periods import get_time_to_repay
 from shared.case.people.officials import load_official_name
-from shared.contracts.demands import DemandIntended, RepaymentDemanded
+from shared.contracts.demands import DemandBasis, DemandIntended, RepaymentDemanded
 from shared.documents.hearing import add_objection_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
@@ -21,10 +22,16 @@ from shared.web.documents_by_code import load_case_and_log_anonymous_access
 
 
 async def issue_demand(
-    work: UnitOfWork, issuer: DocumentIssuer, case: Case, decision: RepaymentDemanded, signature: str | None
+    work: UnitOfWork,
+    issuer: DocumentIssuer,
+    case: Case,
+    decision: RepaymentDemanded,
+    basis: DemandBasis,
+    signature: str | None,
 ) -> None:
     """Sign and store the decision, and record the demand with the document's verification code."""
     document = _build_document(case, decision, await load_official_name(work, work.actor.account), issuer.specimens)
+    document = add_demand_basis(document, case, basis, decision.sum)
     document = await add_how_to_repay(work, case, document)
     location = build_demand_location(case, len(list_demands(case)) + 1)
     stored = await issuer.store_and_sign_document(work, case, document, location, signature)

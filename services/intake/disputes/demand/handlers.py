@@ -5,6 +5,7 @@ from uuid import UUID
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.disputes.demand import commands, documents, limits, refusals
+from services.intake.disputes.demand.basis import collect_demand_basis
 from services.intake.disputes.revocation.hearing import (
     load_case_as_head,
     load_uncontested_chain,
@@ -62,7 +63,8 @@ async def announce_demand(
         review=review.number if review else None,
         given_back=f"{limits.add_up_given_back(chain):.2f}",
     )
-    work.record_integration_event(case.subject, intent)
+    basis = await collect_demand_basis(work, chain, review, intent)
+    work.record_integration_event(case.subject, intent.model_copy(update={"basis": basis}))
     return case.subject
 
 
@@ -92,7 +94,8 @@ async def demand_repayment(
         reasons=Personal(person=case.person, text=command.reasons),
         answers=collect_answers(case, hearing.objections, command.answers, is_required=True),
     )
-    await documents.issue_demand(work, issuer, case, decision, command.signature)
+    basis = await collect_demand_basis(work, chain, review, intent)
+    await documents.issue_demand(work, issuer, case, decision, basis, command.signature)
     return case.subject
 
 

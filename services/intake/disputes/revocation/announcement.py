@@ -5,6 +5,7 @@ from uuid import UUID
 
 from fastapi import Request
 
+from services.intake.disputes.revocation.demand_basis import add_demand_basis
 from services.intake.disputes.revocation.demand_terms import describe_demand
 from services.intake.disputes.revocation.refusals import AnnouncementDropped
 from shared.case.case import Case
@@ -73,7 +74,8 @@ async def load_announcement_document(
     specimen = is_demo_installation(request)
     if isinstance(intent, DemandIntended):
         values = describe_demand(case, intent, intent.debt, intent.reasons, official, intent.happened_at) | common
-        return PdfDocument(PRELIMINARY_DECISION_KIND, case.edition, day, values, specimen)
+        document = PdfDocument(PRELIMINARY_DECISION_KIND, case.edition, day, values, specimen)
+        return add_demand_basis(document, case, intent.basis, intent.debt) if intent.basis else document
     if isinstance(intent, RevocationIntended):
         values = _describe_revocation(case, intent, official) | common
         return PdfDocument(PRELIMINARY_DECISION_KIND, case.edition, day, values, specimen)
