@@ -5,7 +5,9 @@ The cases assume an installation in which no other test has changed the figures,
 
 import re
 from collections.abc import Iterator
+from contextlib import nullcontext
 from decimal import Decimal
+from functools import cache
 from itertools import cycle, repeat
 from pathlib import Path
 from random import Random
@@ -21,8 +23,9 @@ from reglament.demo.people import DEMO_OFFICIALS
 from reglament.examples.format import ScriptedCaseAction, parse_local_time
 from reglament.examples.loading import load_example_case, read_example_case
 from services.intake.regulations.lint.report import load_procedures_for_lint
+from shared.documents.compiler_processes import compile_in_subprocess
 from shared.procedure.editions import to_published_edition
-from tests.documents.pdf_text import extract_pdf_text
+from tests.documents.pdf_text import extract_pdf_text, extract_typst_text
 from tests.intake.archives import TOBYL_ACT_DIR, copy_act, zip_act
 from tests.journeys.available_commands import CommandCheckingDriver
 from tests.journeys.correspondence import Correspondence
@@ -36,6 +39,7 @@ from tests.journeys.example_cases import (
 from tests.journeys.installation import Installation
 from tests.journeys.paper_faults import list_faults
 from tests.journeys.paper_sittings import hold_sittings_on_paper
+from tests.notification.fake_smtp import FakeSmtpServer
 from tests.support.variations import exhaustive_case, variations
 
 BASIC_CASES = [(code, name) for code, name in ALL_EXAMPLE_CASES if name in ("granted", "refused")]
@@ -98,13 +102,14 @@ REPORT_DOCUMENTS_BY_ACT = {"report": "report", "compute-income": "income"}
 
 TABLE_DOCUMENTS = {"pay-list"}
 
+REPAID_DEMAND_CASE = ("example-grants-2026/innovation", "misused")
 MAX_EMAILS_TO_A_WINNER = 10
 EMAILS_UNTIL_A_REPAID_DEMAND = [
     "registered",
     "approve-protocol-granted",
     "contract-drawn",
     "grant-paid",
-    "report-entered",
+    "return-asked",
     "demand-intended",
     "objection-received",
     "repayment-demanded",
@@ -144,7 +149,7 @@ async def check_documents(installation: Installation, driver: ExampleCaseDriver,
                 documents[paper["kind"]] = (await client.file(paper["href"]))[1]
     tables = {kind: documents.pop(kind) for kind in TABLE_DOCUMENTS & documents.keys()}
     assert tables.keys() == (TABLE_DOCUMENTS if (code, name) == ("sozak-2015/memorial-days", "granted") else set())
-    for text in map(extract_pdf_text, documents.values()):
+    for text in map(extract_typst_text, documents.values()):
         assert text[:13] == "ҮЛГІ · ОБРАЗЕЦ"[:13]
         [printed_code] = set(re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", text))
         urls = [f"/api/{service}/v1/papers/codes/{printed_code}/file" for service in SERVICES]
@@ -167,8 +172,8 @@ def check_correspondence(correspondence: Correspondence, case: tuple[str, str]) 
     driver, sent = correspondence.driver, correspondence.sent.values()
     is_filed_on_paper = driver.example_case.channel == "paper"
     assert list_faults(sent, is_filed_on_paper=is_filed_on_paper, has_total_limit=bool(driver.procedure.total)) == []
-    if case == ("example-grants-2026/innovation", "misused"):
-        emails = [one.kind for one in sent if one.way == "email"]
+    if case == REPAID_DEMAND_CASE:
+        emails = correspondence.list_received_templates()
         assert len(emails) <= MAX_EMAILS_TO_A_WINNER
         assert [kind for kind in emails if kind != "report-asked"] == EMAILS_UNTIL_A_REPAID_DEMAND
 
@@ -193,9 +198,11 @@ async def test_case_matches_its_example_case(
         driver = ExampleCaseDriver(stage, example_case)
     if not exhaustive and (code, name) in CASES_WITH_PAPER_SITTINGS:
         hold_sittings_on_paper(driver)
-    correspondence = Correspondence(installation, driver, monkeypatch)
+    monkeypatch.setattr("shared.documents.rendering.compile_in_subprocess", cache(compile_in_subprocess))
 
-    await play_and_compare(published, example_case, driver)
+    async with FakeSmtpServer().open() if (code, name) == REPAID_DEMAND_CASE else nullcontext() as smtp:
+        correspondence = Correspondence(installation, driver, monkeypatch, smtp)
+        await play_and_compare(published, example_case, driver)
 
     check_correspondence(correspondence, (code, name))
     assert not problems, "\n".join(dict.fromkeys(problem[:200] for problem in problems))
