@@ -23,7 +23,7 @@ name-signed: {kk: шарт немесе шешім күні, ru: день дог
 name-paid: {kk: алғашқы төлем күні, ru: день первой выплаты, en: the day of the first payment}
 obligation: {kk: "Міндеттеме: {title}", ru: "Обязательство: {title}", en: "Obligation: {title}"}
 obligation-until: {kk: Соңғы күні, ru: Последний день, en: Last day}
-obligation-breached: {kk: Бұзылды, ru: Нарушено, en: Breached}
+obligation-breached: {kk: Міндеттеме бұзылған, ru: Обязательство нарушено, en: Breached}
 obligation-repay: {kk: Қайтарылады, ru: К возврату, en: To return}
 name-month: {kk: Айдың бірінші күні, ru: Первый день месяца, en: First day of the month}
 
