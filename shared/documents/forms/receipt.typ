@@ -44,7 +44,7 @@
 
 #if said.terms.len() > 0 {
   part([Мерзімдер], [Сроки])
-  table(columns: (1fr, 64mm, 24mm), align: left,
+  table(columns: (1fr, 64mm, if said.terms.any(t => "\n" in t.paragraph) { 38mm } else { 24mm }), align: left,
     columns-of(([Не істеледі], [Что делается]), ([Мерзімі], [Срок]), ([Тармақ], [Пункт])),
     ..said.terms.map(t => (if t.what == none { both([Мемлекеттік қызметті көрсету], [Оказание государственной услуги]) } else { pair(t.what) },
       strong(pair(t.due)), t.paragraph)).flatten())
