@@ -1,5 +1,6 @@
 """The route that gives an official all that they can do now, as far as this service knows it."""
 
+from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
@@ -10,10 +11,10 @@ from services.notification.deadline.refusal_schedule import RefusalScheduleRespo
 from services.notification.delivery.projections import count_notices_to_hand_over, fetch_notices_to_hand_over
 from services.notification.queues.access import build_work_queue_filter
 from services.notification.queues.api import CallerWithWorkQueue
-from services.notification.queues.grounds import describe_grounds
 from services.notification.queues.my_work import END_OF_TIME, TaskListFilter, build_tasks_page, fetch_task_list
 from services.notification.queues.projections import FIRST_PAGE_KEY, MAX_TASKS_TO_COUNT, fetch_open_tasks
 from services.notification.queues.schemas import CurrentTasksPage
+from shared.case.holding_grounds import GroundFacts, calculate_holding_grounds
 from shared.case.people.parties import load_ids_that_make_official_a_party
 from shared.case.policies import load_policies
 from shared.identity.roles import OFFICIAL_ROLES, Role
@@ -60,8 +61,7 @@ async def list_current_work(
     if counts_only:
         tasks = tasks._replace(rows=[], next=None)
     page = await build_tasks_page(work, tasks, language, with_names=True)
-    titles = await describe_grounds(work, tasks.rows, language)
-    grounds = {task.application: found for task, found in zip(page.items, titles, strict=True) if found}
+    grounds = await _describe_grounds(work, tasks.rows, language)
     for row, task in zip(tasks.rows, page.items, strict=True):
         can_refuse = task.kind in REFUSING_STEP_KINDS and caller.has_role(Role(task.role), provider=task.office)
         if not _is_schedule_shown(row, work.now, can_refuse=can_refuse, has_ground=task.application in grounds):
@@ -74,6 +74,16 @@ async def list_current_work(
         grounds=grounds,
         sitting_schedules={} if counts_only else await _load_sitting_schedules(work, caller),
     )
+
+
+async def _describe_grounds(work: UnitOfWork, rows: Sequence[EventRow], language: Language) -> dict[UUID, list[str]]:
+    cases = {
+        UUID(row["subject"]): GroundFacts.model_validate_json(row["ground_facts"])
+        for row in rows
+        if row["ground_facts"]
+    }
+    grounds = await calculate_holding_grounds(work, list(cases.values()), language)
+    return {application: list(found.values()) for application, found in zip(cases, grounds, strict=True) if found}
 
 
 def _is_schedule_shown(row: EventRow, now: datetime, *, can_refuse: bool, has_ground: bool = False) -> bool:

@@ -229,7 +229,7 @@ WORK_QUEUE_PROJECTION = Projection(
     load_projection_context,
     build_task_read_model_rows,
     person_column="person",
-    fold_version=20,
+    fold_version=21,
     inputs_version=get_calendar_and_display_names_version,
     find_dependents=find_successors_that_inherit_parties,
     ignores=is_pay_list_confirmation,

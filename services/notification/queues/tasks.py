@@ -34,7 +34,6 @@ from services.notification.deadline.reminders import (
     was_deadline_reminder_sent,
 )
 from services.notification.deadline.rules import load_escalation_rules
-from services.notification.queues.grounds import collect_ground_facts
 from services.notification.queues.obligations import iter_obligation_tasks
 from shared.calendar.deadline import ONE_DAY
 from shared.calendar.short_explanation import shorten_deadline_explanation
@@ -51,6 +50,7 @@ from shared.case.deadlines.overdue import get_earliest_deadline, get_time_when_s
 from shared.case.disputes.reduction import ReductionHearing, find_open_hearing_on_grant
 from shared.case.early_decisions import find_early_decisions
 from shared.case.events import CaseEvent
+from shared.case.holding_grounds import collect_ground_facts
 from shared.case.people.address import get_applicant_address, is_home_visit
 from shared.case.people.holders import find_task_holder, list_task_participants
 from shared.case.people.imported_household import find_outdated_income_step
@@ -64,7 +64,7 @@ from shared.contracts.demands import DemandIntended
 from shared.contracts.expertise import ExpertsNamed
 from shared.contracts.intake import ExecutorAssigned
 from shared.contracts.notification import ActionEscalated
-from shared.identity.roles import Role
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.projections.projection import ReadModelRows
 from shared.kernel.store.event_store import EventRow
 from shared.procedure.display_names import get_display_names, get_participant_title, get_step_title
@@ -144,7 +144,7 @@ def _build_task_row(
         "earliest": min([first, *(other.due for other in other_limits)]),
         "opens_at": _find_opening_time(opened),
         "announce_soon_at": _find_eve_of_last_day_to_announce(case, refusal_schedule),
-        "ground_facts": collect_ground_facts(case, role, opened.step.kind),
+        "ground_facts": _build_ground_facts_json(case, role, opened.step.kind),
         **_build_escalation_columns(case, opened, recorded, other_limits),
         "reminded": bool(limit and was_deadline_reminder_sent(case, opened.action.code, limit.at)),
         "remind_at": get_step_reminder_time(case, opened),
@@ -153,6 +153,15 @@ def _build_task_row(
         "came": _get_latest_event_recording_time(recorded, [*opened.dependencies, *assignments, *replies]),
         "shown": _build_task_json(case, opened, part, role) | case_dates,
     }
+
+
+def _build_ground_facts_json(case: Case, role: Role, step_kind: str) -> dict[str, object] | None:
+    """Return None if no ground has a condition, the case is decided, or the step's performer may not read its file."""
+    reads_file = role in OFFICIAL_ROLES or step_kind == "examine"
+    if not reads_file or is_past_last_decision(case):
+        return None
+    facts = collect_ground_facts(case)
+    return None if facts.answers is None else facts.model_dump(mode="json")
 
 
 def _find_opening_time(opened: OpenStep) -> datetime:
