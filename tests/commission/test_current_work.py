@@ -1,5 +1,6 @@
-"""An official's work on money holds only what they can do now."""
+"""An official's work holds only what they can do now."""
 
+from datetime import datetime
 from typing import Any
 from uuid import UUID
 
@@ -7,7 +8,7 @@ from shared.contracts.personal import derive_provider_encryption_key_id
 from tests.commission.confirmations import set_policy
 from tests.commission.contracts import win_grant
 from tests.commission.district import District
-from tests.commission.office import CLERK, EXECUTOR, HEAD, CommissionDriver
+from tests.commission.office import BOLAT, CLERK, EXECUTOR, HEAD, CommissionDriver
 
 
 async def list_work(office: CommissionDriver, account: UUID, *fields: str) -> list[tuple[Any, ...]]:
@@ -44,3 +45,13 @@ async def test_counts_alone_name_nobody(office: CommissionDriver) -> None:
     await office.wait_until_processed()
     [group] = (await office.get_json(EXECUTOR, "/current-work?counts_only=true"))["groups"]
     assert (group["count"], group["items"]) == (1, [])
+
+
+async def test_sitting_is_work_from_the_start_of_its_day(office: CommissionDriver) -> None:
+    """It is convened for 4 December at 10:00."""
+    sitting = str(await office.convene_sitting(await office.create_admitted_application()))
+    await office.wait_until_processed()
+    for now, is_listed in (("2019-12-03T23:59+06:00", False), ("2019-12-04T00:00+06:00", True)):
+        office.clock.at = datetime.fromisoformat(now)
+        tasks = (await office.get_json(BOLAT, "/current-work"))["sitting_tasks"]
+        assert (sitting in [task["sitting"] for task in tasks]) == is_listed

@@ -1,7 +1,7 @@
 """The routes that list what waits for the caller: sittings, votes, signatures, payments, confirmations and reviews."""
 
 from collections.abc import Iterable
-from typing import Annotated
+from typing import Annotated, NamedTuple
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request, Response
@@ -18,6 +18,7 @@ from services.commission.sitting.access import load_sittings
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.projections import SittingSummary, query_sittings_by_id
 from services.commission.sitting.tasks import SittingTask, iter_tasks_during_meeting, iter_tasks_outside_meeting
+from services.commission.waiting.hearings import apply_hearings_to_tasks, awaits_last_signature
 from services.commission.waiting.money import load_money_work
 from services.commission.waiting.reviews import load_review_work
 from services.commission.waiting.schemas import CurrentCommissionWork, PendingCommissionTask, build_task_response
@@ -34,6 +35,12 @@ from shared.web.read_your_writes import ReadYourWrites
 from shared.web.work_groups import CountsOnly, disclose_work_groups
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["queues"])
+
+
+class OwnTasksAtSitting(NamedTuple):
+    sitting: SittingSummary
+    is_secretary: bool
+    tasks: list[SittingTask]
 
 
 @router.get(
@@ -63,14 +70,14 @@ async def list_my_tasks(
         )
         for party, e in await query_unsigned_contracts(work.store, caller)
     ]
-    tasks += await _describe_tasks_at_sittings(work, caller, language)
+    tasks += await _describe_tasks_at_sittings(work, await _list_tasks_at_sittings(work, caller), language)
     return Page(items=sorted(tasks, key=lambda w: (w.due is None, w.due)))
 
 
 @router.get(
     "/current-work",
     summary="My tasks at sittings, and the payments, confirmations and reviews that I can do now",
-    dependencies=[Depends(ReadYourWrites("docket"))],
+    dependencies=[Depends(ReadYourWrites("docket")), Depends(ReadYourWrites("contract_tasks"))],
 )
 async def list_current_work(
     request: Request,
@@ -78,22 +85,36 @@ async def list_current_work(
     language: RequestLanguage,
     counts_only: CountsOnly = False,
 ) -> CurrentCommissionWork:
-    """Contracts to sign are steps, which the notification service lists. `counts_only` affects only `groups`."""
+    """Unlike `/waiting`, leave out a sitting before its day, and a signature that a hearing blocks.
+
+    Contracts to sign are steps, which the notification service lists. `counts_only` affects only `groups`.
+    """
     work = await begin_unit_of_work_for_reading(request, caller)
     groups = [
         *await load_money_work(work, identify_caller(request, caller), language),
         *await load_review_work(work, caller),
     ]
+    at_sittings = [await _select_current_tasks(work, own) for own in await _list_tasks_at_sittings(work, caller)]
     return CurrentCommissionWork(
-        sitting_tasks=await _describe_tasks_at_sittings(work, caller, language),
+        sitting_tasks=await _describe_tasks_at_sittings(work, at_sittings, language),
         groups=await disclose_work_groups(request, caller, groups, counts_only=counts_only),
     )
 
 
+async def _select_current_tasks(work: UnitOfWork, own: OwnTasksAtSitting) -> OwnTasksAtSitting:
+    sitting, is_secretary, tasks = own
+    if sitting.state == "scheduled" and sitting.starts_at.date() > sitting.to_local_date(work.now):
+        tasks = []
+    elif awaits_last_signature(sitting) and (tasks or is_secretary):
+        tasks = await apply_hearings_to_tasks(work, sitting.sitting, tasks, is_secretary=is_secretary)
+    return own._replace(tasks=tasks)
+
+
 async def _describe_tasks_at_sittings(
-    work: UnitOfWork, caller: Caller, language: Language
+    work: UnitOfWork, sittings: Iterable[OwnTasksAtSitting], language: Language
 ) -> list[PendingCommissionTask]:
-    at_sittings, tasks = await _list_tasks_at_sittings(work, caller), []
+    at_sittings = [(own.sitting, task) for own in sittings for task in own.tasks]
+    tasks = []
     applications = {application for _, task in at_sittings for application in task.applications}
     cases = await query_cases_on_agenda(work.store, applications) if applications else []
     for sitting, task in at_sittings:
@@ -102,13 +123,13 @@ async def _describe_tasks_at_sittings(
     return tasks
 
 
-async def _list_tasks_at_sittings(work: UnitOfWork, caller: Caller) -> list[tuple[SittingSummary, SittingTask]]:
+async def _list_tasks_at_sittings(work: UnitOfWork, caller: Caller) -> list[OwnTasksAtSitting]:
     """Return the caller's tasks at the unfinished sittings of their service providers."""
     providers = {g.provider for g in caller.grants if g.role in SITTING_PARTICIPANT_ROLES and g.provider}
     ids = await query_sittings_with_unapproved_protocol(work.store, providers) if providers else []
     sittings = await query_sittings_by_id(work, ids)
     under_way = await _load_sittings_under_way(work, sittings)
-    tasks = list[tuple[SittingSummary, SittingTask]]()
+    found = []
     for sitting in sittings:
         day = sitting.to_local_date(work.now)
         body = await load_deciding_body(work, sitting.body) if caller.has_role(Role.SECRETARY) else None
@@ -118,8 +139,8 @@ async def _list_tasks_at_sittings(work: UnitOfWork, caller: Caller) -> list[tupl
             if sitting.sitting in under_way
             else iter_tasks_outside_meeting(sitting, caller.account, is_secretary, body.without_account if body else ())
         )
-        tasks += [(sitting, task) for task in pending]
-    return tasks
+        found.append(OwnTasksAtSitting(sitting, is_secretary, list(pending)))
+    return found
 
 
 async def _load_sittings_under_way(work: UnitOfWork, sittings: Iterable[SittingSummary]) -> dict[UUID, Sitting]:

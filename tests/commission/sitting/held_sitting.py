@@ -64,6 +64,11 @@ class HeldSitting:
         await self.reply(ApplicantObjected, text=Personal(person=self.loser, text="I have rented a workshop."))
         return (await self.load_hearing()).objections[-1].id
 
+    async def list_current_tasks(self, account: UUID) -> list[str]:
+        await self.office.wait_until_processed()
+        tasks = (await self.office.get_json(account, "/current-work"))["sitting_tasks"]
+        return [task["title"] for task in tasks if task["sitting"] == str(self.id)]
+
     async def list_commands(self) -> dict[str, Any]:
         return {c["name"]: c for c in await self.office.get_json(FARIDA, f"{self.path}/commands?item={self.loser}")}
 

@@ -73,6 +73,22 @@ async def test_chair_approves_only_after_the_hearing_and_the_answer(sitting: Hel
     assert (hearing.state, hearing.objections[0].answer_text) == ("refused", "The lease has expired.")
 
 
+async def test_approval_is_the_chairs_work_only_when_no_hearing_blocks_it(sitting: HeldSitting) -> None:
+    async def list_tasks() -> list[list[str]]:
+        return [await sitting.list_current_tasks(account) for account in (ASEL, FARIDA)]
+
+    await sitting.switch_policy_on()
+    await sitting.record_votes()
+    await sitting.office.draft_and_sign_protocol(sitting.id)
+    sitting.move_clock("26 18:00")
+    assert await list_tasks() == [[], []]
+    answers = {str(await sitting.object()): "The lease has expired."}
+    assert await list_tasks() == [[], ["Қарсылыққа жауап беру"]]
+    await sitting.office.post_ok(FARIDA, f"{sitting.path}/items/{sitting.loser}/answers", answers=answers)
+    sitting.move_clock("27 09:00")
+    assert await list_tasks() == [["Хаттаманы бекіту"], []]
+
+
 async def test_protocol_waits_for_the_time_from_the_delivery(office: CommissionDriver) -> None:
     sitting = await hold_sitting(office, json.loads(load_test_edition().text), "paper")
     for policy in ("hearing", "delivery"):
