@@ -1,24 +1,22 @@
 """An official's work on money: what is to be paid, and what waits for them as the second official."""
 
-from services.commission.benefits.confirmation.domain import ConfirmationRequest
+from services.commission.benefits.confirmation.domain import ConfirmationQueue, ConfirmationRequest
 from services.commission.benefits.confirmation.handlers import load_confirmation_queue, load_confirmation_request
 from services.commission.benefits.entitlement.payee import get_applicant_name
 from services.commission.benefits.entitlement.payer import PayingProvider, load_payers
-from services.commission.payments.contract.money import ContractMoney, load_money_of_listed_contracts
-from services.commission.payments.contract.projections import query_contract_tasks
-from services.commission.payments.grants.queries import select_orders_to_pay
 from services.commission.payments.payment.confirmation_api import MAX_LISTED_CONFIRMATION_REQUESTS
 from services.commission.payments.payment.confirmation_schemas import build_confirmation_list_item
 from services.commission.payments.payment.confirming import ROLES_THAT_CONFIRM_QUEUED_COMMANDS
 from services.commission.payments.payment.projections import query_payment_totals
+from services.commission.waiting.projections import query_contracts_to_settle
+from shared.case.case import Case
 from shared.case.excerpts import load_case_excerpts
-from shared.case.people.parties import CallerIdentity, is_caller_party_to_case
+from shared.case.people.parties import CallerIdentity, is_caller_party_to_case, load_ids_that_make_official_a_party
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
 from shared.texts.languages import Language
 from shared.web.work_groups import MAX_ITEMS_PER_GROUP, WorkGroup, WorkItem
-
-MAX_CONTRACTS_TO_COUNT = 200
 
 
 async def load_money_work(work: UnitOfWork, identity: CallerIdentity, language: Language) -> list[WorkGroup]:
@@ -27,17 +25,18 @@ async def load_money_work(work: UnitOfWork, identity: CallerIdentity, language: 
     offices = {grant.provider for grant in caller.grants if grant.role in ROLES_THAT_CONFIRM_QUEUED_COMMANDS}
     payers = (await load_payers(work)).values() if offices else ()
     for payer in (payer for payer in payers if payer.code in offices):
-        groups.append(await _load_confirmations(work, identity, payer, language))
+        queue = await load_confirmation_queue(work, payer.code)
+        groups.append(await _load_confirmations(work, identity, payer, queue, language))
         if caller.has_role(Role.EXECUTOR, provider=payer.code):
-            groups.append(await _load_contracts(work, identity, payer.code))
-            groups += await _load_due_benefits(work, payer, language) if payer.pays_benefits else []
+            groups.append(await _load_contracts(work, identity, payer.code, queue))
+            groups += await _load_due_benefits(work, payer, queue, language) if payer.pays_benefits else []
     return groups
 
 
 async def _load_confirmations(
-    work: UnitOfWork, identity: CallerIdentity, payer: PayingProvider, language: Language
+    work: UnitOfWork, identity: CallerIdentity, payer: PayingProvider, queue: ConfirmationQueue, language: Language
 ) -> WorkGroup:
-    ids = list((await load_confirmation_queue(work, payer.code)).waiting)[:MAX_LISTED_CONFIRMATION_REQUESTS]
+    ids = list(queue.waiting)[:MAX_LISTED_CONFIRMATION_REQUESTS]
     await work.prefetch_events((), map(ConfirmationRequest.create_id, ids))
     waiting = [await load_confirmation_request(work, id) for id in ids]
     of_others = [request for request in waiting if request.requested_by != identity.caller.account]
@@ -63,43 +62,37 @@ async def _load_confirmations(
     return WorkGroup(kind="confirmation", count=len(requests), items=items)
 
 
-async def _load_contracts(work: UnitOfWork, identity: CallerIdentity, provider: str) -> WorkGroup:
-    """A debt waits for its payee, an order that a treasury has taken for that treasury, and an entry for a colleague."""
-    unconfirmed = {entry.application for entry in (await load_confirmation_queue(work, provider)).waiting.values()}
-    applications = [
-        application
-        for is_ordered in (False, True)
-        for application in await query_contract_tasks(work.store, provider, is_ordered, MAX_CONTRACTS_TO_COUNT, 0)
-        if application not in unconfirmed
-    ]
-    contracts = await load_money_of_listed_contracts(work, applications) if applications else []
-    to_pay = {one.money.case.application for one in await select_orders_to_pay(work, contracts)}
-    items = [
-        _describe_contract(money)
-        for money in contracts
-        if (money.task not in (None, "owed") or money.case.application in to_pay)
-        and not await is_caller_party_to_case(work, identity, money.case)
-    ]
-    return WorkGroup(kind="contract", count=len(items), items=items[:MAX_ITEMS_PER_GROUP])
+async def _load_contracts(
+    work: UnitOfWork, identity: CallerIdentity, provider: str, queue: ConfirmationQueue
+) -> WorkGroup:
+    """A contract with an unconfirmed entry waits for a colleague."""
+    unconfirmed = {entry.application for entry in queue.waiting.values()}
+    party_keys = await load_ids_that_make_official_a_party(work, identity.caller.account)
+    contracts = await query_contracts_to_settle(work.store, provider, party_keys)
+    rows = [row for row in contracts if row["application"] not in unconfirmed]
+    listed = rows[:MAX_ITEMS_PER_GROUP]
+    cases = await load_case_excerpts(work, (row["application"] for row in listed))
+    items = [_describe_contract(cases[row["application"]], row) for row in listed]
+    return WorkGroup(kind="contract", count=len(rows), items=items)
 
 
-def _describe_contract(money: ContractMoney) -> WorkItem:
-    case, amount = money.case, money.balance.due or money.balance.sent
+def _describe_contract(case: Case, row: EventRow) -> WorkItem:
     return WorkItem(
         provider=case.registered.provider,
         application=case.application,
         number=case.registered.number,
         name=get_applicant_name(case),
         about=case.corrected_fields.get("project.title", case.registered.project.title),
-        sum=f"{amount:.2f}" if amount else None,
-        contract_task=money.task,
+        sum=f"{row['sum']:.2f}" if row["sum"] else None,
+        contract_task=row["task"],
     )
 
 
-async def _load_due_benefits(work: UnitOfWork, payer: PayingProvider, language: Language) -> list[WorkGroup]:
+async def _load_due_benefits(
+    work: UnitOfWork, payer: PayingProvider, queue: ConfirmationQueue, language: Language
+) -> list[WorkGroup]:
     """One pay list pays all that is due, so it is one item however many recipients it has."""
     totals = await query_payment_totals(work.store, payer.code, payer.today)
-    queue = await load_confirmation_queue(work, payer.code)
     office = WorkItem(provider=payer.code, name=getattr(payer.short_title, language))
     groups = []
     if totals["payable"] and not any(entry.kind == "pay-list" for entry in queue.waiting.values()):

@@ -69,14 +69,14 @@ def is_contract_money_on_its_way(case: Case) -> bool:
         case None:
             return bool(case.get_latest_event(ContractSigned) and find_payment_order_of_case(case))
         case ContractBalanceChanged(task=None) as news:
-            return news.outcome is None or _has_open_refund(news)
+            return news.outcome is None or calculate_sum_on_its_way(news) > 0
     return False
 
 
-def _has_open_refund(news: ContractBalanceChanged) -> bool:
+def calculate_sum_on_its_way(news: ContractBalanceChanged) -> Decimal:
     """`outcome` is that of the paid order, so only the sums tell of a later one. An erasure blanks them."""
     committed, due, paid, repaid = (Decimal(one or 0) for one in (news.committed, news.due, news.paid, news.repaid))
-    return committed - due > paid - repaid
+    return committed - due - (paid - repaid)
 
 
 def find_contract_task(case: Case) -> ContractTask | None:

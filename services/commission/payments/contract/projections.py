@@ -1,8 +1,17 @@
 """The read model of the contracts whose money waits for an official, or is ordered and has no outcome."""
 
+from decimal import Decimal
 from uuid import UUID
 
-from shared.case.money.payment_orders import find_contract_task, is_contract_money_on_its_way
+from shared.case.case import Case
+from shared.case.money.payment_orders import (
+    calculate_sum_on_its_way,
+    find_contract_task,
+    find_latest_news_of_contract_money,
+    find_payment_order_of_case,
+    is_contract_money_on_its_way,
+)
+from shared.case.people.parties import list_ids_of_parties
 from shared.case.projections import ProjectionContext, load_projection_context
 from shared.case.routine_events import is_pay_list_confirmation
 from shared.contracts.case import ApplicationWithdrawn
@@ -13,7 +22,10 @@ from shared.kernel.store.event_store import EventRow, EventStore
 
 CREATE_TABLE_SQL = """create table {table}(
   subject text primary key, provider text not null, number text not null, person uuid not null,
-  is_ordered boolean not null -- the money is on its way, so there is no task
+  is_ordered boolean not null, -- the money is on its way, so there is no task
+  task text, sum numeric, -- what is due, or else what is on its way
+  order_number int not null, ordered_at timestamptz not null, -- of the latest order
+  parties text[] not null
 );
 create index on {table}(provider, number)"""
 COUNT_TASKS_SQL = """select count(*) filter (where not is_ordered) as contracts,
@@ -35,7 +47,30 @@ def project_contract_task(subject: str, rows: list[EventRow], context: Projectio
     if case.is_erased or not (is_ordered or find_contract_task(case)):
         return []
     registered = {"provider": case.registered.provider, "number": case.registered.number}
-    return [{"subject": subject, **registered, "person": case.person, "is_ordered": is_ordered}]
+    state = {"is_ordered": is_ordered, "task": find_contract_task(case), "sum": _find_sum_to_pay(case)}
+    people = {"person": case.person, "parties": list_ids_of_parties(case, context)}
+    return [{"subject": subject, **registered, **state, **people, **_describe_latest_order(case)}]
+
+
+def _find_sum_to_pay(case: Case) -> Decimal:
+    match find_latest_news_of_contract_money(case):
+        case ContractBalanceChanged() as news:
+            return Decimal(news.due or 0) or calculate_sum_on_its_way(news)
+        case ContractPaymentReturned() as returned:
+            return Decimal(returned.sum or 0)
+    order = find_payment_order_of_case(case)
+    return Decimal(order.sum if order and order.sum else 0)
+
+
+def _describe_latest_order(case: Case) -> dict[str, object]:
+    """Signing the contract makes the first order."""
+    repeats = [
+        event.at
+        for event in case.events.values()
+        if isinstance(event.body, ContractBalanceChanged) and event.body.cause == "ordered"
+    ]
+    first = case.get_latest_event(ContractSigned) or case.registered
+    return {"order_number": 1 + len(repeats), "ordered_at": max(repeats, default=first.happened_at)}
 
 
 CONTRACT_TASKS_PROJECTION = Projection(
@@ -45,6 +80,7 @@ CONTRACT_TASKS_PROJECTION = Projection(
     load_projection_context,
     project_contract_task,
     person_column="person",
+    fold_version=2,
     ignores=is_pay_list_confirmation,
 )
 

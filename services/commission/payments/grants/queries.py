@@ -18,6 +18,7 @@ from services.commission.payments.order.takers import TakenOrder
 from shared.case.case import Case
 from shared.case.excerpts import load_case_excerpts
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventStore
 from shared.procedure.display_names import get_participant_title
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
@@ -91,10 +92,10 @@ async def list_orders_to_pay(work: UnitOfWork, call: LatestCallDefinition) -> li
     rows = await work.store.pool.fetch(PAGE_SQL, *call.key, ["to-pay"], "", None)
     unconfirmed = await _find_cases_with_unconfirmed_entry(work, call)
     applications = [one for row in rows if (one := UUID(row["subject"])) not in unconfirmed]
-    return await select_orders_to_pay(work, await load_money_of_listed_contracts(work, applications))
+    return await _select_orders_to_pay(work, await load_money_of_listed_contracts(work, applications))
 
 
-async def select_orders_to_pay(work: UnitOfWork, contracts: Sequence[ContractMoney]) -> list[OrderToPay]:
+async def _select_orders_to_pay(work: UnitOfWork, contracts: Sequence[ContractMoney]) -> list[OrderToPay]:
     """Return the orders without an outcome, except those that a treasury has taken and so pays itself."""
     if not contracts:
         return []
@@ -102,7 +103,7 @@ async def select_orders_to_pay(work: UnitOfWork, contracts: Sequence[ContractMon
     await work.prefetch_events(
         (), (TakenOrder.create_id(one.case.application, number) for one in contracts for number in one.balance.orders)
     )
-    fetched_at = {row[0]: row[1] for row in await work.store.pool.fetch(LAST_READINGS_SQL, applications)}
+    fetched_at = await fetch_last_readings(work.store, applications)
     orders = []
     for money in contracts:
         application, fetched = money.case.application, fetched_at.get(money.case.application)
@@ -112,6 +113,10 @@ async def select_orders_to_pay(work: UnitOfWork, contracts: Sequence[ContractMon
             if not (state.outcome or money.is_withheld(state) or is_treasurys):
                 orders.append(OrderToPay(money, state.order, taken.at if taken else None))
     return orders
+
+
+async def fetch_last_readings(store: EventStore, applications: Sequence[UUID]) -> dict[UUID, datetime]:
+    return {row[0]: row[1] for row in await store.pool.fetch(LAST_READINGS_SQL, applications)}
 
 
 async def _find_cases_with_unconfirmed_entry(work: UnitOfWork, call: LatestCallDefinition) -> set[UUID | None]:
