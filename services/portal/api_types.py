@@ -4476,7 +4476,7 @@ class WorkQueueTaskResponse(TypedDict):
     title: str
     step: str
     step_title: str
-    kind: Literal["register", "assign", "check", "send", "bring", "examine", "pass-on", "inquire", "report", "compute-income", "convene", "sit", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "determine", "pay", "prepare-result", "sign-result", "register-result", "issue", "sign-contract", "notify", "pass_on_complaint", "answer_complaint", "resume_benefit", "carry_out", "review_obligation", "decide_breach", "decide_revocation", "review_early_decision", "enter_household", "correct_income"]
+    kind: Literal["register", "assign", "check", "send", "bring", "examine", "pass-on", "inquire", "report", "compute-income", "convene", "sit", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "determine", "pay", "prepare-result", "sign-result", "register-result", "issue", "sign-contract", "notify", "pass_on_complaint", "answer_complaint", "resume_benefit", "carry_out", "review_obligation", "decide_breach", "decide_revocation", "review_early_decision", "enter_household", "correct_income", "claim_paid_months"]
     part: str | None
     role: Literal["applicant", "representative", "chancellery", "head", "executor", "institute-head", "institute-expert", "secretary", "member", "chair", "financial-agency", "site-commission", "district-department", "registry-officer", "evaluator", "evaluated-body", "reporter", "operator", "auditor", "system", "agency", "payer"]
     role_name: str
@@ -4515,6 +4515,13 @@ class OwnTaskCounts(TypedDict):
 
 
 @final
+class EarliestPaymentDeadline(TypedDict):
+    provider: str
+    kind: Literal["hand-over", "message", "account-code", "account-name", "import", "import-reversal", "confirmation", "pay-list", "goods", "contract", "review"]
+    due: str
+
+
+@final
 class CurrentTasksPage(TypedDict):
     items: list[WorkQueueTaskResponse]
     next: str | None
@@ -4522,6 +4529,7 @@ class CurrentTasksPage(TypedDict):
     own: OwnTaskCounts
     groups: list[WorkGroup]
     grounds: dict[str, list[str]]
+    payment_deadlines: list[EarliestPaymentDeadline]
     sitting_schedules: dict[str, RefusalScheduleResponse]
 
 

@@ -6,7 +6,13 @@ from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
 from services.portal.api_client import none_if_forbidden_or_not_found
-from services.portal.api_types import CurrentCommissionWork, CurrentTasksPage, WorkGroup
+from services.portal.api_types import (
+    CurrentCommissionWork,
+    CurrentTasksPage,
+    EarliestPaymentDeadline,
+    WorkGroup,
+    WorkItem,
+)
 from services.portal.disputes.hearing_deadlines import SittingTask, add_hearing_deadlines
 from services.portal.formatting import PageFormatter
 from services.portal.outages import none_if_service_down
@@ -94,10 +100,25 @@ async def fetch_current_work(
         none_if_service_down(read_queue()), none_if_service_down(read_commission()), none_if_service_down(read_intake())
     )
     schedules = queue["sitting_schedules"] if queue else {}
+    deadlines = queue["payment_deadlines"] if queue else []
+    formatter = visit.build_formatter()
+    of_commission = [
+        _add_deadline(group, deadlines, formatter) for group in (commission["groups"] if commission else ())
+    ]
     return CurrentWork(
         queue or None,
         [add_hearing_deadlines(task, schedules) for task in (commission["sitting_tasks"] if commission else ())],
-        [*(queue["groups"] if queue else ()), *(commission["groups"] if commission else ()), *(intake or ())],
+        [*(queue["groups"] if queue else ()), *of_commission, *(intake or ())],
         is_complete=None not in (queue, commission, intake),
-        formatter=visit.build_formatter(),
+        formatter=formatter,
     )
+
+
+def _add_deadline(group: WorkGroup, deadlines: list[EarliestPaymentDeadline], formatter: PageFormatter) -> WorkGroup:
+    """Give a pay list, or the goods to hand over, the earliest deadline of their benefits."""
+    due_by_provider = {one["provider"]: one["due"] for one in deadlines if one["kind"] == group["kind"]}
+    if not due_by_provider:
+        return group
+    items: list[WorkItem] = [{**item, "due": due_by_provider.get(item["provider"] or "")} for item in group["items"]]
+    urgencies = [formatter.get_deadline_urgency(item["due"]) for item in items]
+    return {**group, "items": items, "late": urgencies.count("late"), "today": urgencies.count("soon")}

@@ -231,7 +231,8 @@ class GrantStopped(BenefitEvent):
 
     `ground` is the code of the legal reason for stopping, as defined in the procedure. `owed` is the overpaid amount.
     `entered_at` is before `happened_at` if the stop comes into force because another was undone. Earlier releases lack it,
-    and also `stop`, the decision's id. A stop that comes into force again keeps its id.
+    and also `stop`, the decision's id. A stop that comes into force again keeps its id. With `spares_paid`, the stop ends
+    only what is unpaid, and the head can claim the rest after a hearing.
     """
 
     ground: SensitiveText
@@ -240,6 +241,7 @@ class GrantStopped(BenefitEvent):
     explains_complaint: ExplainsComplaint = False
     entered_at: Instant | None = None
     stop: Annotated[UUID | None, Sensitive(None)] = None
+    spares_paid: Annotated[bool, Sensitive(False)] = False
 
 
 class MoneyReturned(BenefitEvent):

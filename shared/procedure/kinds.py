@@ -69,6 +69,8 @@ DECIDE_REVOCATION_TASK_CODE = "decide_revocation"
 """The task that belongs to no step and has no deadline: to end the hearing before a revocation."""
 REVIEW_EARLY_DECISION_TASK_CODE = "review_early_decision"
 """Another such task: to review a decision that relied on a wrong record of a delivery."""
+CLAIM_PAID_MONTHS_TASK_CODE = "claim_paid_months"
+"""Another such task: to claim the money that a stop for false data has spared."""
 ENTER_HOUSEHOLD_TASK_CODE = "enter_household"
 CORRECT_INCOME_TASK_CODE = "correct_income"
 

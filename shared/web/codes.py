@@ -8,6 +8,7 @@ from pydantic import WithJsonSchema
 from shared.contracts.open_schemas import KNOWN_VALUES_KEY
 from shared.identity.roles import Role
 from shared.procedure.kinds import (
+    CLAIM_PAID_MONTHS_TASK_CODE,
     CODES_OF_DEADLINES_WITHOUT_STEP,
     CORRECT_INCOME_TASK_CODE,
     DECIDE_BREACH_TASK_CODE,
@@ -66,6 +67,7 @@ TaskKindCode = Annotated[
             REVIEW_EARLY_DECISION_TASK_CODE,
             ENTER_HOUSEHOLD_TASK_CODE,
             CORRECT_INCOME_TASK_CODE,
+            CLAIM_PAID_MONTHS_TASK_CODE,
         ]
     ),
 ]

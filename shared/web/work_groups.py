@@ -13,7 +13,9 @@ from shared.web.command_request import log_data_access
 
 MAX_ITEMS_PER_GROUP = 10
 """Applies to the kinds of work that have a list of their own."""
-CountsOnly = Annotated[bool, Query(description="Return no items, so that nothing is written to the access log")]
+CountsOnly = Annotated[
+    bool, Query(description="Return no items about cases, so that nothing is written to the access log")
+]
 WorkKind = Literal[
     "hand-over",
     "message",
@@ -59,7 +61,11 @@ async def disclose_work_groups(
     request: Request, caller: Caller, groups: Iterable[WorkGroup], *, counts_only: bool
 ) -> list[WorkGroup]:
     """Return the groups that are not empty, and write the people whom they name to the access log."""
-    found = [group.model_copy(update={"items": []}) if counts_only else group for group in groups if group.count]
+    found = [_drop_items_about_cases(group) if counts_only else group for group in groups if group.count]
     named = {item.application for group in found for item in group.items if item.application and item.name}
     await log_data_access(request, caller, named)
     return found
+
+
+def _drop_items_about_cases(group: WorkGroup) -> WorkGroup:
+    return group.model_copy(update={"items": [item for item in group.items if not item.application]})

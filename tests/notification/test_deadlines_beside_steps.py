@@ -18,7 +18,7 @@ from shared.contracts.canonical import canonical
 from shared.contracts.commission import GrantStopped, PaymentMade, PaymentSentBack
 from shared.contracts.complaints import ComplaintDecided, ComplaintExtended, ComplaintPassedOn
 from shared.contracts.hearing import ApplicantObjected
-from shared.contracts.money import GrantResumed
+from shared.contracts.money import GrantResumed, Standing
 from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChanged, PaymentHeld
 from shared.contracts.revocations import RevocationDropped, RevocationIntended
 from shared.contracts.successors import DecisionCancelled
@@ -245,6 +245,23 @@ def test_announced_revocation_is_the_heads_task_until_it_is_decided(granted):
 
     granted.add(RevocationDropped(happened_at=until, announcement=announcement), "intake")
     assert granted.build_queue_rows() == []
+
+
+@pytest.mark.parametrize(("kept", "tasks"), [((MARCH,), [("claim_paid_months", "head")]), ((), [])])
+def test_months_that_a_stop_has_spared_are_the_heads_task_until_a_hearing(granted, kept, tasks):
+    def list_steps():
+        return [(row["step"], row["role"]) for row in granted.build_queue_rows()]
+
+    standing = Standing(due=(), owed="0.00", ground="unreliable-data", since=MARCH, kept=kept)
+    granted.add(stop("2026-04-03 10:00").model_copy(update={"spares_paid": True, "standing": standing}))
+    assert list_steps() == tasks
+    at = local_time("2026-04-06 10:00")
+    periods = dict.fromkeys(("told_at", "object_until", "revoke_from"), at)
+    intent = RevocationIntended(happened_at=at, ground="unreliable-data", reasons=personal("–"), **periods)
+    announcement = granted.add(intent, "intake").id
+    assert list_steps() == [("decide_revocation", "head")]
+    granted.add(RevocationDropped(happened_at=at, announcement=announcement), "intake")
+    assert list_steps() == []
 
 
 async def test_reminder_that_meets_another_write_waits_for_the_next_round(harness, story, monkeypatch, caplog):

@@ -103,6 +103,21 @@ async def test_task_that_arrives_at_night_is_emailed_in_the_morning(story, add_o
     assert [len(await run_mail_round(timedelta(hours=hours))) for hours in (3, 13)] == [0, 1]
 
 
+async def test_sitting_is_emailed_on_its_day(harness, story, add_official, run_mail_round):
+    """It is convened for 5 December. Both clocks move by a day between the rounds."""
+    await add_official(DANA, "secretary", "en")
+    harness.clock.at = utc(11, 26, 9, 5)
+    await story.register()
+    await story.admit()
+    await harness.wait_until_idle()
+    await story.schedule()
+    mailed = []
+    for days in range(3):
+        harness.clock.at = utc(12, 4 + days, 3)
+        mailed.append(len(await run_mail_round(ONE_DAY * days)))
+    assert mailed == [0, 1, 0]
+
+
 async def test_email_lists_only_the_most_urgent_tasks(harness, add_official, run_mail_round, smtp, story, monkeypatch):
     few = mails.load_new_tasks_email_settings().model_copy(update={"named": 1})
     monkeypatch.setattr(mails, "load_new_tasks_email_settings", lambda: few)

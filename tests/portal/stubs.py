@@ -51,7 +51,7 @@ def fake_token(account="a1", role="head", seconds=900):
 def current_work(queue=404, at_sittings=(), of_commission=(), of_intake=()):
     """Return the responses of `stub_api` for the page "My work". `of_commission` and `of_intake` are groups of work."""
     if isinstance(queue, dict):
-        queue = {"groups": [], "grounds": {}, "sitting_schedules": {}} | queue
+        queue = {"groups": [], "grounds": {}, "payment_deadlines": [], "sitting_schedules": {}} | queue
     return {
         "/api/notification/v1/current-work": queue,
         "/api/commission/v1/current-work": {"sitting_tasks": list(at_sittings), "groups": list(of_commission)},

@@ -72,6 +72,13 @@ async def test_tab_shows_only_its_own_reviews(part, case):
     assert (list_row_links(page), list_tabs(page)) == ([f"/cases/{case}"], ["All 3", "Overdue 1", "Today 1"])
 
 
+async def test_pay_list_is_late_if_one_of_its_benefits_is():
+    deadline = {"provider": "abai", "kind": "pay-list", "due": "2026-03-09T18:30:00+05:00"}
+    groups = [work_group(kind, {"provider": "abai", "name": "Abai"}) for kind in ("pay-list", "goods")]
+    page, _ = await open_work(current_work(NO_STEPS | {"payment_deadlines": [deadline]}, (), groups), "part=overdue")
+    assert (list_row_links(page), list_tabs(page)) == (["/payments/abai"], ["All 2", "Overdue 1"])
+
+
 @pytest.mark.parametrize("service", ["notification", "commission", "intake", None])
 async def test_page_says_that_nothing_waits_only_if_every_service_has_answered(service):
     page, _ = await open_work(current_work(NO_STEPS) | {f"/api/{service}/v1/current-work": 503})

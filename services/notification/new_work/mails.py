@@ -23,13 +23,14 @@ from services.notification.queues.access import (
     build_deputy_task_filter,
     build_work_queue_filter,
 )
-from services.notification.queues.projections import FIRST_PAGE_KEY, fetch_new_tasks
+from services.notification.queues.projections import fetch_new_tasks
 from services.notification.queues.schemas import WorkQueueTaskResponse, build_task_responses
 from services.notification.queues.sweep import have_other_services_events_arrived
+from services.notification.queues.tasks import ALWAYS_OPEN
 from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
 from shared.calendar.reason import format_day
-from shared.calendar.today import DEFAULT_TIME_ZONE, date_in_default_zone
+from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.case.people.parties import load_ids_that_make_official_a_party
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
@@ -55,9 +56,7 @@ async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[P
         await have_other_services_events_arrived(node, EVENT_PROPAGATION_DELAY),
     )
     while is_caught_up and (
-        recipients := await fetch_officials_with_new_tasks(
-            node.store, last, now, EVENT_PROPAGATION_DELAY, date_in_default_zone(legal_now)
-        )
+        recipients := await fetch_officials_with_new_tasks(node.store, last, now, EVENT_PROPAGATION_DELAY, legal_now)
     ):
         for recipient in recipients:
             letter = uuid5(LETTER_ID_NAMESPACE, f"{recipient.account}/{recipient.last_mailed_at}")
@@ -111,9 +110,9 @@ async def _fetch_new_tasks(work: UnitOfWork, recipient: NewTasksEmailRecipient, 
         await fetch_officials_newly_covered_by_deputy(work.store, recipient.account, work.now, recipient.since, until),
         party_keys,
     )
-    rows = await fetch_new_tasks(work.store, scope, recipient.since, until) + await fetch_new_tasks(
-        work.store, inherited_scope, FIRST_PAGE_KEY[0], until
-    )
+    lead = work.now - (until + EVENT_PROPAGATION_DELAY)
+    rows = await fetch_new_tasks(work.store, scope, recipient.since, until, lead)
+    rows += await fetch_new_tasks(work.store, inherited_scope, ALWAYS_OPEN, until, lead)
     by_sort_key = {(row["first"], row["subject"], row["step"], row["part"]): row for row in rows}
     return [by_sort_key[key] for key in sorted(by_sort_key)]
 

@@ -4,14 +4,16 @@ They hold no personal data.
 """
 
 from collections.abc import Sequence
-from datetime import date, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import NamedTuple
 from uuid import UUID
 
 from services.notification.deadline.rules import load_escalation_rules
 from services.notification.new_work.rules import load_new_tasks_email_settings
 from services.notification.queues.access import ROLES_WITH_WORK_QUEUE
+from services.notification.queues.projections import IS_NEW_SQL_TEMPLATE
 from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID
+from shared.calendar.today import date_in_default_zone
 from shared.contracts.intake import ContactGiven, OfficialNamed
 from shared.contracts.notification import NewWorkDelivered, NewWorkNotDelivered
 from shared.contracts.recalculations import BenefitReviewChanged
@@ -24,7 +26,10 @@ CREATE_TABLE_SQL = """create table {table}(
   mailed timestamptz, -- when it was last known what came of a letter
   written timestamptz -- as of when the last one that came told what waits
 )"""
-SELECT_OFFICIALS_WITH_NEW_TASKS_SQL = """with told as (
+IS_NEW_SQL = IS_NEW_SQL_TEMPLATE.format(
+    since="told.since", until="($3::timestamptz - $4::interval)", lead="$10::interval"
+)
+SELECT_OFFICIALS_WITH_NEW_TASKS_SQL = f"""with told as (
     select *, greatest(written - $4::interval, $3::timestamptz - $5::interval) as since from views.correspondents)
   select subject, roles, offices, mailed, since from told
   where subject > $1 and coalesce(mailed, '-infinity') < $2 and exists(
@@ -32,9 +37,10 @@ SELECT_OFFICIALS_WITH_NEW_TASKS_SQL = """with told as (
       select from views.queue q where q.office = held.office and q.role = held.role and q.holder = any(
         array[$6::uuid, told.subject::uuid] || array(
           select subject::uuid from views.deputies where deputy = told.subject::uuid and since <= $7 and until > $7))
-        and q.came > told.since and q.came <= $3::timestamptz - $4::interval
+        and {IS_NEW_SQL}
       union all select from views.deputies d join views.queue q on q.holder = d.subject::uuid
         where q.office = held.office and q.role = held.role and held.role = $9 and q.came <= $3::timestamptz - $4::interval
+        and q.opens_at <= $3::timestamptz - $4::interval + $10::interval
         and d.deputy = told.subject::uuid and d.since <= $7 and d.until > $7
         and d.handed > told.since and d.handed <= $3::timestamptz - $4::interval
       union all select from views.open_reviews r where r.office = held.office and r.role = held.role
@@ -102,12 +108,12 @@ EMAIL_RECIPIENTS_PROJECTION = Projection(
 
 
 async def fetch_officials_with_new_tasks(
-    store: EventStore, after: str, now: datetime, propagation_delay: timedelta, today: date
+    store: EventStore, after: str, now: datetime, propagation_delay: timedelta, legal_now: datetime
 ) -> Sequence[NewTasksEmailRecipient]:
     """Return one page of officials who have new tasks since their last e-mail and have not been e-mailed today.
 
-    Tasks newer than `propagation_delay` are ignored. `today` is the date on the clock used for legal deadlines; it
-    decides who acts as a deputy.
+    Tasks newer than `propagation_delay` are ignored. `legal_now` decides who acts as a deputy, and which tasks can be
+    done.
     """
     times = (
         load_new_tasks_email_settings().mailing_day_start(now),
@@ -120,9 +126,10 @@ async def fetch_officials_with_new_tasks(
         after,
         *times,
         UNASSIGNED_ACCOUNT_ID,
-        today,
+        date_in_default_zone(legal_now),
         load_escalation_rules().to,
         Role.EXECUTOR,
+        legal_now - now,
     )
     return [
         NewTasksEmailRecipient(

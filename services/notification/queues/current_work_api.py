@@ -12,8 +12,13 @@ from services.notification.delivery.projections import count_notices_to_hand_ove
 from services.notification.queues.access import build_work_queue_filter
 from services.notification.queues.api import CallerWithWorkQueue
 from services.notification.queues.my_work import END_OF_TIME, TaskListFilter, build_tasks_page, fetch_task_list
-from services.notification.queues.projections import FIRST_PAGE_KEY, MAX_TASKS_TO_COUNT, fetch_open_tasks
-from services.notification.queues.schemas import CurrentTasksPage
+from services.notification.queues.projections import (
+    FIRST_PAGE_KEY,
+    MAX_TASKS_TO_COUNT,
+    fetch_deadlines_of_covered_tasks,
+    fetch_open_tasks,
+)
+from services.notification.queues.schemas import CurrentTasksPage, EarliestPaymentDeadline
 from shared.case.holding_grounds import GroundFacts, calculate_holding_grounds
 from shared.case.people.parties import load_ids_that_make_official_a_party
 from shared.case.policies import load_policies
@@ -53,11 +58,13 @@ async def list_current_work(
 ) -> CurrentTasksPage:
     """Unlike `/work`, leave out a step whose time has not begun and a report that the recipient still has time to send.
 
+    The payments that one pay list makes are no tasks of their own. `payment_deadlines` has their earliest deadline.
+
     The last day to announce a refusal is given only to somebody who can refuse, if a ground holds or at most one
     working day is left before it.
     """
     work = await begin_unit_of_work_for_reading(request, caller)
-    tasks = await fetch_task_list(work, caller, part, cursor, limit, open_by=work.now)
+    tasks = await fetch_task_list(work, caller, part, cursor, limit, only_current=True)
     if counts_only:
         tasks = tasks._replace(rows=[], next=None)
     page = await build_tasks_page(work, tasks, language, with_names=True)
@@ -72,6 +79,7 @@ async def list_current_work(
         **dict(page),
         groups=await disclose_work_groups(request, caller, hand_overs, counts_only=counts_only),
         grounds=grounds,
+        payment_deadlines=await _load_payment_deadlines(work, caller),
         sitting_schedules={} if counts_only else await _load_sitting_schedules(work, caller),
     )
 
@@ -107,6 +115,16 @@ async def _load_sitting_schedules(work: UnitOfWork, caller: Caller) -> dict[UUID
         if schedule and _is_schedule_shown(row, work.now, can_refuse=True):
             schedules[UUID(row["subject"])] = schedule
     return schedules
+
+
+async def _load_payment_deadlines(work: UnitOfWork, caller: Caller) -> list[EarliestPaymentDeadline]:
+    if not (offices := [grant.provider for grant in caller.grants if grant.provider and grant.role == Role.EXECUTOR]):
+        return []
+    party_keys = await load_ids_that_make_official_a_party(work, caller.account)
+    return [
+        EarliestPaymentDeadline(provider=row["office"], kind=row["covered_by"], due=row["due"])
+        for row in await fetch_deadlines_of_covered_tasks(work.store, offices, party_keys)
+    ]
 
 
 async def _load_hand_overs(node: ServiceNode, caller: Caller, language: Language) -> list[WorkGroup]:

@@ -56,7 +56,8 @@ async def fetch_task_list(
     part: TaskListFilter = "all",
     cursor: str | None = None,
     limit: int = FIRST_PAGE_SIZE,
-    open_by: datetime = FAR_FUTURE_DEADLINE,
+    *,
+    only_current: bool = False,
 ) -> TaskList:
     """Return one page of the caller's open tasks. Raise InvalidPaginationCursor for an invalid cursor.
 
@@ -66,8 +67,8 @@ async def fetch_task_list(
     colleagues = await fetch_absent_officials_covered_by_deputy(work.store, caller.account, now)
     party_keys = await load_ids_that_make_official_a_party(work, caller.account)
     scope = build_work_queue_filter(caller.account, caller.grants, colleagues, party_keys, at_sitting=(False,))
-    scope = replace(scope, open_by=open_by)
-    deputy_scope = replace(build_deputy_task_filter(caller.grants, colleagues, party_keys), open_by=open_by)
+    scope = replace(scope, only_current=only_current)
+    deputy_scope = replace(build_deputy_task_filter(caller.grants, colleagues, party_keys), only_current=only_current)
     requested_scope = deputy_scope if part == "colleagues" else scope
     after = decode_cursor(cursor, tuple[AwareDatetime, str, str, str]) if cursor else None
     first = (now, "", "", "") if part == "today" else FIRST_PAGE_KEY

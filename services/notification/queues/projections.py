@@ -17,14 +17,14 @@ The deadline columns:
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import Literal, NamedTuple, cast
 from uuid import UUID
 
 from pydantic_core import to_json
 
 from services.notification.cabinet.projections import get_calendar_and_display_names_version
-from services.notification.queues.tasks import FAR_FUTURE_DEADLINE, UNASSIGNED_ACCOUNT_ID, build_task_read_model_rows
+from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID, build_task_read_model_rows
 from shared.case.people.parties import find_successors_that_inherit_parties
 from shared.case.projections import is_case_event, load_projection_context
 from shared.case.routine_events import is_pay_list_confirmation
@@ -50,6 +50,8 @@ create table {table}(
   first timestamptz not null,
   earliest timestamptz not null,
   opens_at timestamptz not null,
+  covered_by text, -- the kind of work that does this task together with others, such as a pay list
+  sitting uuid, -- only for a protocol's approval, which waits for the hearings of all its cases
   announce_soon_at timestamptz,
   untold timestamptz,
   escalated boolean not null,
@@ -74,6 +76,8 @@ create index on {table}(office, role, holder, at_sitting, earliest);
 create index on {table}(office, role, holder, came);
 create index on {table}(provider, alarmed) where alarmed is not null;
 create index on {table}(untold, subject) where untold is not null;
+create index on {table}(opens_at);
+create index on {table}(office, covered_by, first) where covered_by is not null;
 create index on {table}(due);
 create index on {table}(first);
 create index on {table}(remind_at) where remind_at is not null;
@@ -106,12 +110,14 @@ DeadlineColumn = Literal["first", "earliest"]
 IS_ESCALATED_BY_NOW_SQL = IS_ESCALATED_BY_SQL_TEMPLATE.format(now="(select $13::timestamptz)")
 TASK_PAGE_FILTER_SQL = (
     "(first, subject, step, part) > ((select $8::timestamptz), (select $9::text), (select $10::text), (select $11::text))"
-    " and {deadline} < (select $12::timestamptz) and opens_at <= (select $14::timestamptz)"
+    " and {deadline} < (select $12::timestamptz)"
 )
+IS_CURRENT_SQL_TEMPLATE = "(not (select {only_current}::bool) or opens_at <= {now} and covered_by is null)"
+IS_CURRENT_IN_PAGE_SQL = IS_CURRENT_SQL_TEMPLATE.format(only_current="$14", now="(select $13::timestamptz)")
 SELECT_TASKS_SQL_TEMPLATE = "select * from {} visible {} limit (select $5::int)".format(
     VISIBLE_TASKS_SQL_TEMPLATE.format(
         tasks="{tasks}",
-        own=TASK_PAGE_FILTER_SQL,
+        own=f"{TASK_PAGE_FILTER_SQL} and {IS_CURRENT_IN_PAGE_SQL}",
         escalated=f"{TASK_PAGE_FILTER_SQL} and {IS_ESCALATED_BY_NOW_SQL}",
         order=ORDER_BY_URGENCY_SQL,
     ),
@@ -119,13 +125,13 @@ SELECT_TASKS_SQL_TEMPLATE = "select * from {} visible {} limit (select $5::int)"
 )
 WITH_CHOSEN_CASES_SQL = "with chosen as (select * from views.queue where subject = any((select $15::text[])::text[]))"
 NOW_SQL = "(select $8::timestamptz)"
-IS_OPEN_SQL = "opens_at <= (select $10::timestamptz)"
+IS_CURRENT_IN_COUNT_SQL = IS_CURRENT_SQL_TEMPLATE.format(only_current="$10", now=NOW_SQL)
 COUNT_ALL_SQL, COUNT_OVERDUE_SQL, COUNT_LATE_SQL, COUNT_DUE_TODAY_SQL = (
     "(select count(*) from (select from {} visible limit (select $5::int)) counted)".format(
         VISIBLE_TASKS_SQL_TEMPLATE.format(
             tasks="views.queue",
-            own=f"{tab} and {IS_OPEN_SQL}",
-            escalated=f"{tab} and {IS_OPEN_SQL} and {IS_ESCALATED_BY_SQL_TEMPLATE.format(now=NOW_SQL)}",
+            own=f"{tab} and {IS_CURRENT_IN_COUNT_SQL}",
+            escalated=f"{tab} and {IS_ESCALATED_BY_SQL_TEMPLATE.format(now=NOW_SQL)}",
             order=f"order by {indexed_column}",
         )
     )
@@ -142,13 +148,22 @@ COUNT_TASKS_SQL = f"""with late_tasks as materialized (
 ) select case when late = $5::int then late else {COUNT_ALL_SQL} end, overdue, late, {COUNT_DUE_TODAY_SQL} from late_tasks"""
 """An overdue task is also late. So once one count has reached the limit, the wider ones need not be made."""
 NEWLY_ESCALATED_FILTER_SQL = "alarmed > $8 and alarmed <= $9"
-NEW_TASK_FILTER_SQL = f"(came > $8 and came <= $9 or provider = any($6::text[]) and {NEWLY_ESCALATED_FILTER_SQL})"
+IS_NEW_SQL_TEMPLATE = """(q.came <= {until} and q.opens_at <= {until} + {lead}
+  and (q.came > {since} or q.opens_at > {since} + {lead}) and (q.sitting is null or not exists(
+    select from views.queue heard where heard.opens_at > {until} + {lead} and heard.sitting = q.sitting)))"""
+"""A task is new once it has come and can be done. `lead` turns system time into the legal time of `opens_at`."""
+IS_NEW_SQL = IS_NEW_SQL_TEMPLATE.format(since="$8::timestamptz", until="$9::timestamptz", lead="$10::interval")
+NEW_TASK_FILTER_SQL = f"({IS_NEW_SQL} or provider = any($6::text[]) and {NEWLY_ESCALATED_FILTER_SQL})"
 SELECT_NEW_TASKS_SQL = "select * from {} new {}".format(
     VISIBLE_TASKS_SQL_TEMPLATE.format(
         tasks="views.queue", own=NEW_TASK_FILTER_SQL, escalated=NEWLY_ESCALATED_FILTER_SQL, order=ORDER_BY_URGENCY_SQL
     ),
     ORDER_BY_URGENCY_SQL,
 )
+SELECT_COVERED_DEADLINES_SQL = """select own.office, kind.covered_by, shown ->> 'due' as due
+from unnest($1::text[]) own(office), unnest(array['pay-list', 'goods']) kind(covered_by), lateral (
+  select shown from views.queue q where q.office = own.office and q.covered_by = kind.covered_by
+    and not parties && $2::text[] order by first limit 1) earliest"""
 NEXT_DEADLINE_SQL_TEMPLATE = """(select shown, {0} as at from views.queue where {0} > $1 and {0} < '9999-01-01'
   order by {0}, subject, step, part limit 1)"""
 SELECT_NEXT_DEADLINE_SQL = (
@@ -253,14 +268,15 @@ class WorkQueueFilter:
 
     `escalation_providers` are the service providers whose escalated tasks the official also sees. `at_sitting`
     says whether the tasks may be done at commission sittings. `party_keys` identifies the official, so that cases to
-    which they are a party are hidden. `open_by` leaves out the tasks that cannot be done yet at that time.
+    which they are a party are hidden. `only_current` leaves out their own tasks that cannot be done yet, or that other
+    work covers.
     """
 
     lanes: Sequence[OfficeRoleTaskSelector]
     escalation_providers: Sequence[str]
     at_sitting: Sequence[bool] = (False, True)
     party_keys: Sequence[str] = ()
-    open_by: datetime = FAR_FUTURE_DEADLINE
+    only_current: bool = False
 
     def build_sql_query_args(self, limit: int) -> tuple[object, ...]:
         """Return the first seven parameters of a query that is built from VISIBLE_TASKS_SQL_TEMPLATE."""
@@ -298,7 +314,7 @@ async def fetch_open_tasks(
 
     With `applications`, return only the tasks of those cases.
     """
-    arguments = [*scope.build_sql_query_args(limit), *after, until, now, scope.open_by]
+    arguments = [*scope.build_sql_query_args(limit), *after, until, now, scope.only_current]
     sql = SELECT_TASKS_SQL_TEMPLATE.format(deadline=deadline, tasks="chosen" if applications else "views.queue")
     if applications:
         sql = f"{WITH_CHOSEN_CASES_SQL} {sql}"
@@ -311,18 +327,28 @@ async def count_tasks(
 ) -> TaskCounts:
     """Count all tasks, and those that are overdue, late or due later today. Each count stops at MAX_TASKS_TO_COUNT."""
     arguments = scope.build_sql_query_args(MAX_TASKS_TO_COUNT)
-    [row] = await connection.fetch(COUNT_TASKS_SQL, *arguments, now, day_ends, scope.open_by)
+    [row] = await connection.fetch(COUNT_TASKS_SQL, *arguments, now, day_ends, scope.only_current)
     return TaskCounts(*row)
 
 
 async def fetch_new_tasks(
-    store: EventStore, scope: WorkQueueFilter, since: datetime, until: datetime
+    store: EventStore, scope: WorkQueueFilter, since: datetime, until: datetime, lead: timedelta
 ) -> list[EventRow]:
     """Return the tasks that entered an official's work queue between `since` and `until`, most urgent first.
 
-    A task enters the queue when it is opened, assigned or escalated. Both times are system time.
+    A task enters the queue when it is opened, assigned or escalated, or when it can first be done. Both times are
+    system time, and legal time is ahead of it by `lead`.
     """
-    return await store.pool.fetch(SELECT_NEW_TASKS_SQL, *scope.build_sql_query_args(MAX_TASKS_TO_COUNT), since, until)
+    return await store.pool.fetch(
+        SELECT_NEW_TASKS_SQL, *scope.build_sql_query_args(MAX_TASKS_TO_COUNT), since, until, lead
+    )
+
+
+async def fetch_deadlines_of_covered_tasks(
+    store: EventStore, offices: Sequence[str], party_keys: Sequence[str]
+) -> list[EventRow]:
+    """Return the earliest deadline for each office and kind of work that covers tasks."""
+    return await store.pool.fetch(SELECT_COVERED_DEADLINES_SQL, offices, party_keys)
 
 
 async def summarise_lanes(

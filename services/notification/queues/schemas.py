@@ -22,7 +22,7 @@ from shared.kernel.store.event_store import EventRow
 from shared.pagination import Page, encode_cursor
 from shared.texts.languages import Language
 from shared.web.codes import RoleCode, TaskKindCode
-from shared.web.work_groups import WorkGroup
+from shared.web.work_groups import WorkGroup, WorkKind
 
 
 class OtherCaseDeadline(BaseModel):
@@ -47,7 +47,8 @@ class WorkQueueTaskResponse(BaseModel):
     If several participants must act in the step, each has their own task. For the deadline of a complaint or of a payment,
     `action`, `step` and `kind` are all `pass_on_complaint`, `answer_complaint`, `resume_benefit` or `carry_out`, and
     the case may have ended. For an announced revocation they are `decide_revocation`, and there is no deadline.
-    A recipient's obligation gives the executor `review_obligation`, and the head `decide_breach`.
+    A recipient's obligation gives the executor `review_obligation`, and the head `decide_breach`. A stop that
+    has spared paid months gives the head `claim_paid_months`.
     """
 
     application: UUID
@@ -120,11 +121,20 @@ class MyOpenTasksPage(Page[WorkQueueTaskResponse]):
     own: OwnTaskCounts
 
 
+class EarliestPaymentDeadline(BaseModel):
+    """The earliest deadline of the benefits that commission lists as one item of this `kind`."""
+
+    provider: str
+    kind: WorkKind
+    due: AwareDatetime
+
+
 class CurrentTasksPage(MyOpenTasksPage):
     """A page of the tasks that the caller can do now. `counts` and `own` do not include `groups`."""
 
     groups: list[WorkGroup]
     grounds: dict[UUID, list[str]] = Field(description="The titles of the grounds of refusal that hold, by application")
+    payment_deadlines: list[EarliestPaymentDeadline]
     sitting_schedules: dict[UUID, RefusalScheduleResponse] = Field(
         description="The hearing's dates of the applications at a secretary's or a chair's sittings"
     )

@@ -47,10 +47,13 @@ from shared.case.deadlines.limits import (
 )
 from shared.case.deadlines.outcome_deadlines import serialize_deadline_reasons, serialize_outcome_deadlines
 from shared.case.deadlines.overdue import get_earliest_deadline, get_time_when_step_becomes_overdue
+from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.disputes.reduction import ReductionHearing, find_open_hearing_on_grant
+from shared.case.disputes.revocation import find_stop_with_unclaimed_months
 from shared.case.early_decisions import find_early_decisions
 from shared.case.events import CaseEvent
 from shared.case.holding_grounds import collect_ground_facts
+from shared.case.money.payment_status import is_granted_in_kind
 from shared.case.people.address import get_applicant_address, is_home_visit
 from shared.case.people.holders import find_task_holder, list_task_participants
 from shared.case.people.imported_household import find_outdated_income_step
@@ -59,6 +62,7 @@ from shared.case.people.parties import (
 )
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext
+from shared.contracts.commission import ApplicationScheduled
 from shared.contracts.common import CaseFact
 from shared.contracts.demands import DemandIntended
 from shared.contracts.expertise import ExpertsNamed
@@ -69,6 +73,7 @@ from shared.kernel.projections.projection import ReadModelRows
 from shared.kernel.store.event_store import EventRow
 from shared.procedure.display_names import get_display_names, get_participant_title, get_step_title
 from shared.procedure.kinds import (
+    CLAIM_PAID_MONTHS_TASK_CODE,
     CODES_OF_DEADLINES_WITHOUT_STEP,
     CORRECT_INCOME_TASK_CODE,
     DECIDE_REVOCATION_TASK_CODE,
@@ -77,6 +82,7 @@ from shared.procedure.kinds import (
     STEP_KINDS,
 )
 from shared.texts.texts import load_display_names
+from shared.web.work_groups import WorkKind
 
 COMMISSION_SITTING_ROLES = {Role.SECRETARY, Role.MEMBER, Role.CHAIR}
 FAR_FUTURE_DEADLINE = datetime(9999, 1, 1, tzinfo=UTC)
@@ -101,6 +107,7 @@ def build_task_read_model_rows(subject: str, rows: list[EventRow], context: Proj
         *step_rows,
         *_iter_complaint_and_payment_task_rows(case, recorded),
         *_iter_revocation_task_rows(case, recorded),
+        *_iter_claim_task_rows(case, recorded),
         *_iter_obligation_task_rows(case, recorded),
         *_iter_early_decision_task_rows(case, recorded),
         *_iter_household_task_rows(case, recorded),
@@ -142,7 +149,8 @@ def _build_task_row(
         "due": get_time_when_step_becomes_overdue(case, opened, part or None),
         "first": first,
         "earliest": min([first, *(other.due for other in other_limits)]),
-        "opens_at": _find_opening_time(opened),
+        "opens_at": _find_opening_time(case, opened),
+        "sitting": vote.sitting if opened.step.kind == "approve-protocol" and (vote := case.standing_vote) else None,
         "announce_soon_at": _find_eve_of_last_day_to_announce(case, refusal_schedule),
         "ground_facts": _build_ground_facts_json(case, role, opened.step.kind),
         **_build_escalation_columns(case, opened, recorded, other_limits),
@@ -164,8 +172,12 @@ def _build_ground_facts_json(case: Case, role: Role, step_kind: str) -> dict[str
     return None if facts.answers is None else facts.model_dump(mode="json")
 
 
-def _find_opening_time(opened: OpenStep) -> datetime:
-    """A step cannot be done before its time limit starts, which can be later than its prerequisites."""
+def _find_opening_time(case: Case, opened: OpenStep) -> datetime:
+    """A step waits for its sitting's day, the end of a hearing, or a time limit that starts after its prerequisites."""
+    if opened.step.kind == "sit" and (scheduled := case.get_latest_event(ApplicationScheduled)):
+        return datetime.combine(case.calendar.to_local_date(scheduled.starts_at), time(), case.calendar.zone)
+    if opened.step.kind == "approve-protocol" and (hearing := find_latest_hearing(case)) and hearing.is_open:
+        return hearing.heard_from or hearing.earliest_refusal_time
     since = opened.since
     return since if since and all(event.at < since for event in opened.dependencies) else ALWAYS_OPEN
 
@@ -271,10 +283,18 @@ def _iter_complaint_and_payment_task_rows(case: Case, recorded: Mapping[UUID, da
                 "reminded": was_deadline_reminder_sent(case, task.action, task.due, task.complaint_id),
                 "remind_at": get_non_step_deadline_reminder_time(case, task),
                 "at_sitting": False,
+                "covered_by": _find_work_that_covers(case, task),
                 "came": _get_latest_event_recording_time(recorded, task.causes),
                 "person": case.person,
                 "shown": _build_complaint_or_payment_task_json(case, deadlines, role),
             }
+
+
+def _find_work_that_covers(case: Case, task: ComplaintOrPaymentDeadline) -> WorkKind | None:
+    """A held payment stays a task of its own, because it first needs an account."""
+    if task.action != "carry_out" or task.is_held:
+        return None
+    return "goods" if is_granted_in_kind(case) else "pay-list"
 
 
 def _build_non_step_escalation_columns(
@@ -345,6 +365,18 @@ def _iter_revocation_task_rows(case: Case, recorded: Mapping[UUID, datetime]) ->
     }
     came = _get_latest_event_recording_time(recorded, [announcement, *replies])
     yield _build_undated_task_row(case, DECIDE_REVOCATION_TASK_CODE, role, office, came, shown)
+
+
+def _iter_claim_task_rows(case: Case, recorded: Mapping[UUID, datetime]) -> Iterator[dict[str, object]]:
+    """An open hearing has its own task, and no other can be announced meanwhile."""
+    if (stop := find_stop_with_unclaimed_months(case)) and not find_open_hearing_on_grant(case):
+        texts = load_display_names("hearing")
+        shown = {
+            **dict.fromkeys(("title", "step_title"), texts["claim-paid-months"].model_dump()),
+            "why": [texts["paid-months-spared"].model_dump()],
+        }
+        provider = case.registered.provider
+        yield _build_undated_task_row(case, CLAIM_PAID_MONTHS_TASK_CODE, Role.HEAD, provider, recorded[stop.id], shown)
 
 
 def _iter_early_decision_task_rows(case: Case, recorded: Mapping[UUID, datetime]) -> Iterator[dict[str, object]]:

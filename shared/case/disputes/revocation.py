@@ -12,11 +12,12 @@ from shared.case.disputes.complaint_period import find_contestable_decision, fin
 from shared.case.disputes.complaints import is_money_revoked, list_complaints
 from shared.case.disputes.hearing import AnyHearing, HearingState, Objection
 from shared.case.disputes.hearing_periods import HearingPeriods, HearingTimes, count_hearing_from_delivery
+from shared.case.disputes.stops import find_active_decision_to_stop_benefit
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
-from shared.case.money.payment_status import get_granted_benefit
+from shared.case.money.payment_status import calculate_payment_status, get_granted_benefit
 from shared.case.successors import find_decision_cancelled_event
-from shared.contracts.commission import ContractSigned
+from shared.contracts.commission import ContractSigned, GrantStopped
 from shared.contracts.demands import RepaymentDemanded
 from shared.contracts.hearing import ApplicantObjected, HearingWaived, ObjectionAnswer
 from shared.contracts.recalculations import ReductionIntended
@@ -143,3 +144,15 @@ def collect_replies_to_announcement(
 def find_open_revocation_hearing(case: Case) -> RevocationHearing | None:
     hearing = find_revocation_hearing(case)
     return hearing if hearing and hearing.is_open else None
+
+
+def find_stop_with_unclaimed_months(case: Case) -> CaseEvent | None:
+    """Return the stop that has spared paid months, until the head announces a revocation or a demand."""
+    stop, gives = find_active_decision_to_stop_benefit(case), get_granted_benefit(case)
+    if not (gives and stop and isinstance(stop.body, GrantStopped) and stop.body.spares_paid):
+        return None
+    if not calculate_payment_status(case, gives).kept or find_decision_cancelled_event(case) or is_grant_revoked(case):
+        return None
+    hearing = find_revocation_hearing(case)
+    is_announced = hearing and (hearing.is_open or hearing.announcement.at >= (stop.body.entered_at or stop.at))
+    return None if is_announced else stop

@@ -8,6 +8,11 @@ replaced: {kk: "{day}, ауыстырылған", ru: "{day}, заменено",
 decide-reduction: {kk: "Көмекті азайту туралы шешім", ru: "Решение об уменьшении помощи", en: "Deciding whether to reduce the benefit"}
 decide-revocation: {kk: "Берілгеннің күшін жою туралы шешім", ru: "Решение об отмене назначенного", en: "Deciding whether to cancel the grant"}
 decide-demand: {kk: "Хабарланған талап бойынша шешім", ru: "Решение по объявленному требованию", en: "Deciding on the announced demand"}
+claim-paid-months: {kk: "Төленген айларды қайтаруды талап ету", ru: "Требование вернуть выплаченные месяцы", en: "Claiming the paid months"}
+paid-months-spared:
+  kk: "Көмек тоқтатылды, бірақ төленгені талап етілген жоқ. Оны тыңдаудан кейін басшы талап етеді."
+  ru: "Помощь прекращена, но выплаченное не истребовано. Его требует руководитель после заслушивания."
+  en: "The benefit is stopped, but what was paid is not claimed. The head claims it after a hearing."
 payments-go-on: {kk: "Шешімге дейін төлемдер жалғасады.", ru: "До решения выплаты продолжаются.", en: "Payments go on until the decision."}
 our-answer:
   kk: "Қарсылығыңызға ({day}) жауабымыз: {answer}"

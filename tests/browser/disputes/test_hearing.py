@@ -84,8 +84,13 @@ async def test_executor_finds_the_payment_and_its_date_in_the_queue(
     grant = ScriptedCaseAction(do="determine", at="2026-03-10 12:00", outcome="granted", what="low-income")
     await case.driver.perform_action(grant)
     await case.driver.perform_action(ScriptedCaseAction(do="notify", at="2026-03-10 15:00"))
+    await case.installation.wait_until_consistent(case.driver.application)
     page = await visitors.open_plain("executor", "/work", "kk")
-    assert "17 наурыз" in await open_task(page, layout, case, "carry_out")
+    await layout.assert_fits(page)
+    [row] = [row for row in page.select("#queue tr") if row.find(".//a[@data-kind='pay-list']") is not None]
+    assert "17 наурыз" in read_text(row)
+    assert not page.select("[data-kind=carry_out]")
+    await page.follow("[data-kind=pay-list]")
     for path in (page.response.url, f"/entitlements/{case.driver.application}", f"/cases/{case.driver.application}"):
         await page.goto(path)
         assert "17 наурыз" in page.read()

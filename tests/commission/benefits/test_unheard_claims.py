@@ -4,6 +4,7 @@ from uuid import UUID
 
 import pytest
 
+from shared.case.disputes.revocation import find_stop_with_unclaimed_months
 from shared.contracts.commission import GrantStopped
 from tests.commission.calculated import apply
 from tests.commission.confirmations import set_policy
@@ -30,6 +31,7 @@ async def test_stop_ends_the_unpaid_months_and_a_revocation_claims_the_rest(dist
     application = await pay_april(district)
     assert await stop(district, application) is None
     assert await read_months(district, application) == [{"granted": 600, "sent": 600}, {}, {}]
+    assert find_stop_with_unclaimed_months(await load_current_case(district, application))
     await revoke(district.office, application)
     assert (await read_months(district, application))[0] == {"sent": 600, "owed": 600}
 
@@ -96,4 +98,5 @@ async def test_later_stop_that_claims_money_is_the_one_in_force(district: Distri
 async def test_another_ground_claims_its_months(district: District) -> None:
     application = await pay_april(district)
     assert await stop(district, application, "moved-away") is None
+    assert not find_stop_with_unclaimed_months(await load_current_case(district, application))
     assert (await read_months(district, application))[0] == {"sent": 600, "owed": 600}
