@@ -42,7 +42,7 @@ class ExpertiseActions:
     def _build_findings(self) -> dict[str, object]:
         rules = self.case.procedure.expertise
         points = {criterion.code: criterion.most for criterion in (rules.criteria if rules else ())}
-        return {"points": points, "recommended": True, "words": "Жоба жаңа, орындалуға жарамды."}
+        return {"points": points, "recommended": True, "words": self.case.texts.opinion}
 
     async def submit_report(self, act: ScriptedCaseAction) -> str:
         """Submit a signed report on the application, with the outcome that the example case's script states."""

@@ -23,6 +23,16 @@ from reglament.examples.format import (
 from shared.procedure.format import Procedure, ProcedureStep
 
 
+@dataclass(frozen=True)
+class TypedTexts:
+    """What the experts and the commission write about a case."""
+
+    opinion: str = "Жоба жаңа, орындалуға жарамды."
+    sitting_place: str = "3-кабинет"
+    discussion: str = "Жоба таныстырылды, сұрақтарға жауап берілді."
+    reasons: str = "Шарттарға сәйкестігі талқыланды."
+
+
 @dataclass
 class ScriptedCase:
     """An example case that the demo is playing: its current state, and helpers that send API requests about it.
@@ -40,6 +50,7 @@ class ScriptedCase:
     by_certificate: bool = field(default=False, kw_only=True)
     is_rival: bool = field(default=False, kw_only=True)
     applicant: FictionalApplicant = field(init=False)
+    texts: TypedTexts = field(default_factory=TypedTexts, init=False)
     application: str = field(default="", kw_only=True)
     sitting: str = field(default="", kw_only=True)
     present: tuple[str, ...] = field(default=COMMISSION_MEMBER_USERNAMES, kw_only=True)

@@ -38,7 +38,9 @@ class SittingActions:
             self.case.example_case.member_usernames, self.case.parse_local_time(act.at)
         )
         executor = await self.case.stage.get_client(self.case.find_username_for_step_kind("convene"))
-        result = await executor.command(*step_requests.convene_sitting(body, starts_at, "3-кабинет", items))
+        result = await executor.command(
+            *step_requests.convene_sitting(body, starts_at, self.case.texts.sitting_place, items)
+        )
         self.case.sitting = result["id"]
         return ""
 
@@ -47,7 +49,7 @@ class SittingActions:
         self.case.present = self.case.example_case.member_usernames[: self.case.example_case.members - act.absent]
         present_accounts = [self.case.stage.accounts[m] for m in self.case.present]
         await self.case.send_command("secretary", *step_requests.record_attendance(self.case.sitting, present_accounts))
-        noted = {"note": "Жоба таныстырылды, сұрақтарға жауап берілді."}
+        noted = {"note": self.case.texts.discussion}
         result = await self.case.send_command("secretary", f"{self.agenda_item_api_path}/note", noted)
         if self.case.procedure.gives:
             await self.case.send_command(
@@ -66,7 +68,7 @@ class SittingActions:
         for index, member in enumerate(voters):
             choice = "for" if index < act.in_favour else "against" if index < act.in_favour + act.against else "abstain"
             await self.case.send_command(member, f"{self.agenda_item_api_path}/votes", {"choice": choice})
-        payload = {"reasons": "Шарттарға сәйкестігі талқыланды."}
+        payload = {"reasons": self.case.texts.reasons}
         if self.case.is_commission_decision_final and (
             act.ground or find_complaint_time_limits(self.case.parse_local_time(act.at).date())
         ):

@@ -97,7 +97,7 @@ class CompetitionActionSender:
             documents,
             applicant={"kind": "entrepreneur", **person, "phone": entrant.phone, "language": entrant.language},
             unit=entrant.unit,
-            project={"title": project.title, "amount": str(project.amount)},
+            project={"title": getattr(project.title, self.logins.operator.language), "amount": str(project.amount)},
         )
         self._ids_by_day[project.day] = id_ = await self._send_command(action, clerk, *request)
         await self._send_command(action, await self._get_client(Role.EXECUTOR), *step_requests.admit_application(id_))

@@ -20,6 +20,7 @@ from reglament.demo.filling.office import BilingualText, CaseScenario, DemoOffic
 from reglament.demo.filling.residents import Person, Resident, ResidentGenerator
 from reglament.demo.filling.schedule import PAY_LIST_CREATION_TIME_OF_DAY, Action, group_by_day, list_case_actions
 from shared.texts.bundled_yaml import load_bundled_yaml
+from shared.texts.texts import TrilingualText
 
 MAIN_OFFICE_CASES_PER_EXAMPLE_OFFICE_CASE = 12
 """The small example office gets at most one sample case for this many cases in the main demo office.
@@ -79,7 +80,7 @@ class Project(OfficeFileModel):
     """One application in a competition. `points` holds the total score from each commission member who scores it."""
 
     day: date
-    title: str
+    title: TrilingualText
     amount: int
     points: tuple[int, ...]
 

@@ -119,10 +119,14 @@ stories:
   - call: autumn
     days: {convene: 2026-10-05, score: 2026-10-08}
     projects:
-      - {day: 2026-09-07, amount: 1200000, points: [17, 16], title: Ауылдағы наубайхана}
-      - {day: 2026-09-14, amount: 950000, points: [14, 15], title: Шиномонтаж у трассы}
-      - {day: 2026-09-21, amount: 1100000, points: [15, 13], title: Бал арасы шаруашылығы}
-      - {day: 2026-09-28, amount: 700000, points: [9, 11], title: Балаларға арналған ойын бөлмесі}
+      - {day: 2026-09-07, amount: 1200000, points: [17, 16],
+         title: {kk: Ауылдағы наубайхана, ru: Сельская пекарня, en: A village bakery}}
+      - {day: 2026-09-14, amount: 950000, points: [14, 15],
+         title: {kk: Тас жол бойындағы шина жөндеу, ru: Шиномонтаж у трассы, en: A roadside tyre shop}}
+      - {day: 2026-09-21, amount: 1100000, points: [15, 13],
+         title: {kk: Бал арасы шаруашылығы, ru: Пасека, en: An apiary}}
+      - {day: 2026-09-28, amount: 700000, points: [9, 11],
+         title: {kk: Балаларға арналған ойын бөлмесі, ru: Детская игровая комната, en: A playroom for children}}
   - {what: low-income, dispute: need, sitting: 2026-10-06, days: {announce: 2026-10-07, waive: 2026-10-08}}
   - what: low-income
     dispute: income
@@ -138,10 +142,14 @@ stories:
     announced: {opens: "2026-08-03T09:00:00+05:00", closes: "2026-08-21T18:00:00+05:00", tenge: "3000000"}
     days: {announce: 2026-07-20, convene: 2026-08-25, score: 2026-08-27, rank: 2026-08-28, approve: 2026-09-03, conclude: 2026-09-04}
     projects:
-      - {day: 2026-08-05, amount: 1290000, points: [18, 17, 17], title: Сүт цехы}
-      - {day: 2026-08-11, amount: 980000, points: [15, 16, 14], title: Швейная мастерская}
-      - {day: 2026-08-14, amount: 900000, points: [13, 14, 14], title: Қыстық жылыжай}
-      - {day: 2026-08-19, amount: 500000, points: [9, 8, 10], title: Автомойка}
+      - {day: 2026-08-05, amount: 1290000, points: [18, 17, 17],
+         title: {kk: Сүт цехы, ru: Молочный цех, en: A small dairy}}
+      - {day: 2026-08-11, amount: 980000, points: [15, 16, 14],
+         title: {kk: Тігін шеберханасы, ru: Швейная мастерская, en: A sewing workshop}}
+      - {day: 2026-08-14, amount: 900000, points: [13, 14, 14],
+         title: {kk: Қыстық жылыжай, ru: Зимняя теплица, en: A winter greenhouse}}
+      - {day: 2026-08-19, amount: 500000, points: [9, 8, 10],
+         title: {kk: Автожуу, ru: Автомойка, en: A car wash}}
   # A grant was too small. Its successor has just begun.
   - what: living-alone
     dispute: sum

@@ -85,10 +85,10 @@ class CompetitionSender(GrantOfficeSender):
             "project_months": str(project.months),
             "jobs": str(project.amount // 1_000_000),
             "budget": "2",
-            "budget.1.item": "Жабдық",
+            "budget.1.item": self._localise(self.plan.budget_items["equipment"]),
             "budget.1.from_grant": str(for_equipment),
             "budget.1.own_funds": "0",
-            "budget.2.item": "Материалдар мен сынақ",
+            "budget.2.item": self._localise(self.plan.budget_items["materials"]),
             "budget.2.from_grant": str(project.amount - for_equipment),
             "budget.2.own_funds": str(project.own),
         }

@@ -18,11 +18,13 @@ from reglament.demo.filling.story_staff import load_staff_by_story
 from reglament.demo.people import DemoUser
 from reglament.demo.periods import StoryPeriod
 from reglament.demo.playback import ExampleCasePlayback
+from reglament.demo.scripted_case import TypedTexts
 from reglament.examples.format import ExampleCase, ScriptedCaseAction, parse_local_time
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.procedure.editions import load_all_editions
 from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.languages import Language
+from shared.texts.texts import TrilingualText
 
 USERNAME_PREFIX = "grant-"
 """Turns the username that a script has for a role into that of the story's person."""
@@ -39,7 +41,9 @@ class StoryScript(ExampleCase):
 
 
 class GrantStory(BaseModel):
-    project: dict[str, str]
+    amount: str
+    project: dict[str, TrilingualText]
+    texts: dict[str, TrilingualText]
     script: StoryScript
 
 
@@ -70,9 +74,10 @@ class GrantStoryDriver(ExampleCaseDriver):
     def __post_init__(self) -> None:
         super().__post_init__()
         person = load_staff_by_story()["grant"].people[f"{USERNAME_PREFIX}applicant"]
-        self.applicant = replace(
-            self.applicant, number=person.iin, name=person.name, project=load_grant_story().project
-        )
+        story, language = load_grant_story(), self.stage.operator.language
+        project = {name: getattr(text, language) for name, text in story.project.items()} | {"amount": story.amount}
+        self.applicant = replace(self.applicant, number=person.iin, name=person.name, project=project)
+        self.texts = TypedTexts(**{name: getattr(text, language) for name, text in story.texts.items()})
 
     async def get_applicant_client(self) -> Client:
         return await self.stage.get_client("applicant")

@@ -1,8 +1,16 @@
 # The first story: one grant with the institute's expertise, from filing to payment. Times are Karaganda's.
+amount: "12000000.00"
 project:
-  title: Шахта суын тазарту қондырғысы
-  kind_of_activity: Су тазарту жабдығын шығару
-  amount: "12000000.00"
+  title: {kk: Шахта суын тазарту қондырғысы, ru: Установка для очистки шахтной воды, en: A plant that purifies mine water}
+  kind_of_activity: {kk: Су тазарту жабдығын шығару, ru: Производство оборудования для очистки воды, en: Making water treatment equipment}
+texts:
+  opinion: {kk: "Жоба жаңа, орындалуға жарамды.", ru: Проект новый и осуществимый., en: The project is new and feasible.}
+  sitting_place: {kk: 3-кабинет, ru: кабинет 3, en: Room 3}
+  discussion:
+    kk: Жоба таныстырылды, сұрақтарға жауап берілді.
+    ru: Проект представлен, на вопросы даны ответы.
+    en: The project was presented, and the questions were answered.
+  reasons: {kk: Жоба шарттарға сәйкес келеді., ru: Проект отвечает условиям., en: The project meets the conditions.}
 script:
   title: {kk: "Грант: өтініштен төлемге дейін", ru: "Грант: от заявления до выплаты", en: "A grant, from filing to payment"}
   channel: portal

@@ -32,6 +32,7 @@ from reglament.demo.stories.grant_office_plan import (
 )
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
+from shared.texts.texts import TrilingualText
 
 LEAD_EXPERT = "expert-1"
 OTHER_EXPERTS = ("expert-2", "expert-3")
@@ -140,7 +141,7 @@ class GrantOfficeSender:
         """One scan stands for all documents, to save requests."""
         if (receipt := self._get_receipt(project)) not in self._ids_by_receipt:
             clerk, applicant = await self._get_client("clerk"), self._build_applicant(project)
-            scan = make_sample_scan_pdf(project.title)
+            scan = make_sample_scan_pdf(project.title.en)
             digest = await step_requests.upload_applicant_scan(clerk, applicant["number"], scan)
             documents = [
                 {"code": document.code, "compared": True, "digest": digest}
@@ -158,7 +159,7 @@ class GrantOfficeSender:
             self._ids_by_receipt[receipt] = (await clerk.command(*request))["id"]
 
     async def refuse_documents(self, project: GrantProject) -> None:
-        refusal = {"ground": "incomplete-package", "reasons": self.plan.refusals["check"]}
+        refusal = {"ground": "incomplete-package", "reasons": self._localise(self.plan.refusals["check"])}
         await self._send("executor", f"{step_requests.get_application_path(self._get_id(project))}/refusal", refusal)
         await self._wait_until_ended(project)
 
@@ -183,11 +184,11 @@ class GrantOfficeSender:
         body = {
             "points": points,
             "comments": {
-                code: next(text for least, text in self.plan.comments.items() if given >= least)
+                code: next(self._localise(text) for least, text in self.plan.comments.items() if given >= least)
                 for code, given in points.items()
             },
             "recommended": project.is_recommended,
-            "words": texts[(index + is_other) % len(texts)],
+            "words": self._localise(texts[(index + is_other) % len(texts)]),
         }
         await self._send(expert, f"{step_requests.get_expertise_path(self._get_id(project))}/{route}", body)
 
@@ -205,7 +206,7 @@ class GrantOfficeSender:
     async def convene_sitting(self, round_: GrantRound) -> None:
         if (start := self._get_sitting_start(round_)) not in self._sittings_by_start:
             agenda = [self._get_id(project) for project in round_.projects]
-            request = step_requests.convene_sitting(self.body, start, self.plan.sitting_place, agenda)
+            request = step_requests.convene_sitting(self.body, start, self._localise(self.plan.sitting_place), agenda)
             self._sittings_by_start[start] = (await (await self._get_client("executor")).command(*request))["id"]
 
     async def record_attendance(self, round_: GrantRound) -> None:
@@ -214,7 +215,10 @@ class GrantOfficeSender:
 
     async def record_votes(self, round_: GrantRound) -> None:
         """Record the votes, and draw up and sign the protocol."""
-        sitting, against = self._get_sitting(round_), {"votes": "against", "reasons": self.plan.refusals["vote"]}
+        sitting, against = (
+            self._get_sitting(round_),
+            {"votes": "against", "reasons": self._localise(self.plan.refusals["vote"])},
+        )
         items = [
             {"application": self._get_id(project), **({"votes": "for"} if project.is_recommended else against)}
             for project in round_.projects
@@ -258,8 +262,16 @@ class GrantOfficeSender:
     async def _get_account(self, role: str) -> str:
         return await self.logins.get_account_id(f"{self.story}-{role}")
 
+    def _localise(self, text: TrilingualText) -> str:
+        """The story's people write in the language of the visitor who has opened it."""
+        return str(getattr(text, self.logins.operator.language))
+
     def _build_answers(self, project: GrantProject) -> dict[str, str]:
-        return {"title": project.title, "kind_of_activity": project.activity, "amount": str(project.amount)}
+        return {
+            "title": self._localise(project.title),
+            "kind_of_activity": self._localise(self.plan.activities[project.activity]),
+            "amount": str(project.amount),
+        }
 
     def _build_applicant(self, project: GrantProject) -> dict[str, str]:
         index, person = self.plan.projects.index(project), self.staff.people.get(project.applicant)

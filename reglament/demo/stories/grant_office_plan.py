@@ -6,8 +6,11 @@ from functools import cache
 from pathlib import Path
 from typing import Literal, get_args
 
+from pydantic import Field
+
 from reglament.demo.filling.office import OfficeFileModel
 from shared.texts.bundled_yaml import load_bundled_yaml
+from shared.texts.texts import TrilingualText
 
 GrantStep = Literal[
     "register", "check", "refuse", "withdraw", "send", "name-experts", "first-opinion", "second-opinion", "conclude",
@@ -23,7 +26,7 @@ class GrantProject(OfficeFileModel):
     """One application. `applicant` is a name, or the username of a person as whom visitors can log in."""
 
     applicant: str
-    title: str
+    title: TrilingualText
     activity: str
     amount: int
     own: int = 0
@@ -55,11 +58,13 @@ class GrantOfficeDay:
 
 class GrantOfficePlan(OfficeFileModel):
     ends_at: datetime
-    sitting_place: str
+    sitting_place: TrilingualText
     calls: tuple[dict[str, str], ...] = ()
-    opinions: dict[Literal["recommended", "not-recommended"], tuple[str, ...]]
-    comments: dict[int, str]
-    refusals: dict[Literal["check", "vote"], str]
+    opinions: dict[Literal["recommended", "not-recommended"], tuple[TrilingualText, ...]]
+    comments: dict[int, TrilingualText]
+    refusals: dict[Literal["check", "vote"], TrilingualText]
+    activities: dict[str, TrilingualText]
+    budget_items: dict[Literal["equipment", "materials"], TrilingualText] = Field(default_factory=dict)
     rounds: tuple[GrantRound, ...]
 
     @property

@@ -28,3 +28,11 @@ def require_demo_installation(visit: PortalRequestContext) -> None:
 async def log_in_as_demo_user(visit: PortalRequestContext, handle: str) -> None:
     path = f"{DEMO_API_PATH}/people/{encode_path_segment(handle)}/sessions"
     await session.start_session(visit, (await visit.api.send_request("POST", path)).json())
+
+
+async def find_secretary_of_story(visit: PortalRequestContext) -> str | None:
+    """Return the username of the secretary in the demo's story to which the user belongs."""
+    for story in await visit.api.read("/api/demonstration/v1/stories") if visit.is_demonstration else ():
+        if any(person["name"] == visit.user_name for person in story["roles"]):
+            return next((person["handle"] for person in story["roles"] if person["role"] == "secretary"), None)
+    return None

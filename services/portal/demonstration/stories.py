@@ -4,7 +4,7 @@ import json
 
 from starlette.responses import Response
 
-from services.portal.api_client import ApiError
+from services.portal.api_client import ApiError, encode_path_segment
 from services.portal.api_types import StoryResponse
 from services.portal.demonstration.access import log_in_as_demo_user, require_demo_installation
 from services.portal.demonstration.playback import PLAYBACK_PAGE_PATH
@@ -27,19 +27,23 @@ async def demonstration_page(visit: PortalRequestContext) -> Response:
     if (story := next(chosen, None)) is None:
         raise ApiError(404, {})
     try:
-        return await _open_story(visit, story, person)
+        return await _open_story(visit, story, person, form.get("sitting"))
     except ApiError as problem:
         details = visit.describe_error(problem)
         return visit.render_page("demonstration/first.html", problem.status, problem=details, stories=stories)
 
 
-async def _open_story(visit: PortalRequestContext, story: StoryResponse, person: str | None) -> Response:
+async def _open_story(
+    visit: PortalRequestContext, story: StoryResponse, person: str | None, sitting: str | None
+) -> Response:
+    """With `sitting`, the visitor goes on at its ranking."""
     opened = await visit.api.post("/api/demonstration/v1/stories/{story}/openings", story=story["code"])
     if not story["roles"]:
         return visit.redirect(PLAYBACK_PAGE_PATH)
     await log_in_as_demo_user(visit, person or story["roles"][0]["handle"])
     if opened["state"] == "ready":
-        return visit.redirect(_get_first_page_path(visit, story))
+        ranking = sitting and f"/sittings/{encode_path_segment(sitting)}/ranking"
+        return visit.redirect(ranking or _get_first_page_path(visit, story))
     return visit.redirect(FILLING_PAGE_PATH, story=story["code"])
 
 

@@ -131,3 +131,4 @@ demo-look-as: {kk: "Істі кімнің көзімен көресіз:", ru: "
 demo-what: {kk: "Reglament мемлекеттік қызметтер бойынша істерді жүргізеді", ru: "Reglament ведёт дела по государственным услугам", en: "Reglament runs the cases of public services"}
 demo-what-how: {kk: "Гранттар, әлеуметтік көмек және мемлекеттік мүлікті бағалау. Регламент дерек ретінде жазылады, ал жүйе кім, қашан және қай тармақ бойынша әрекет ететінін біледі.", ru: "Гранты, социальная помощь и оценка государственного имущества. Регламент записан как данные, и система знает, кто действует, к какому сроку и по какому пункту.", en: "Grants, social assistance and the evaluation of state property. A regulation is written as data, so the system knows who acts, by when and under which paragraph."}
 demo-other-roles: {kk: "Басқа рөлдер", ru: "Другие роли", en: "Other roles"}
+demo-continue-as-secretary: {kk: "Хатшы ретінде жалғастыру", ru: "Продолжить как секретарь", en: "Continue as the secretary"}

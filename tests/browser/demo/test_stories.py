@@ -94,7 +94,7 @@ async def test_first_story_shows_the_cabinet_and_the_events_until_the_payment(
         await cabinet.get_by_text("Checking the documents").first.wait_for()
         play = f"{DEMONSTRATION}/plays/{(await get_play(installation))['id']}"
         await installation.http.post(f"{play}/step")  # The page does not reload, so only the socket can bring the news.
-        await cabinet.get_by_text("Steps done: 2").wait_for()
+        await cabinet.locator("#timeline .now", has_text="Sending the materials").wait_for()
         await page.locator(".flow", has_text="ApplicationAdmitted").wait_for()
         assert not [cookie for cookie in await page.context.cookies() if cookie["name"] == "session"]
     assert (await get_play(installation))["people"][0]["handle"] == "grant-executor"
@@ -204,7 +204,16 @@ async def test_competition_story_leaves_its_sitting_to_the_visitor(
 ) -> None:
     page = await open_story(module_visitors, "call-member")
     await page.follow("main a[href*=/sittings/]")
-    assert "Сушка кумыса" in page.read()
+    await page.follow("[data-command=score]")
+    assert all(
+        text in page.read() for text in ("Drying mare's milk", "Materials and testing", "documents fully confirm")
+    )
+    for _ in range(3):
+        assert not page.select("[value=call-secretary]")
+        await page.submit({field.get("name"): "7" for field in page.select("main form [required]")})
+    await page.submit(button="Continue as the secretary")
+    assert "3 of 3 members have finished" in page.read()
+    assert "A drone that monitors pastures" in page.read("#ranking")
     rows = await list_register(await log_in(installation, "call-head"))
     assert Counter(row["outcome"] for row in rows) == {"granted": 2, "running": 4}
     after_restart = CompetitionSender("call", load_competition_plan(), LoggedInDemoClients(installation.operator))

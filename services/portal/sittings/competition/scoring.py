@@ -9,6 +9,7 @@ from services.portal.api_client import ApiError
 from services.portal.api_types import CaseConclusionResponse, OwnPointsItemResponse, OwnPointsResponse, Problem
 from services.portal.cases.examination import CaseExpertise, fetch_conclusions
 from services.portal.cases.state import fetch_case_state
+from services.portal.demonstration.access import find_secretary_of_story
 from services.portal.outages import none_if_service_down
 from services.portal.sittings.competition.points_form import OwnPointsForm, parse_points_from_form
 from services.portal.sittings.page import SITTINGS_API_PATH
@@ -51,6 +52,7 @@ async def render_scoring_page(
         state=await fetch_case_state(visit, item["application"]) if item and is_readable else None,
         expertise=CaseExpertise(None, await _fetch_conclusions_of_item(visit, item) if item and is_readable else []),
         sitting_url=f"/sittings/{sitting_id}",
+        demo_secretary=await find_secretary_of_story(visit) if own["is_open"] and not item else None,
         typed=merge_texts(typed or recorded, changed),
         errors=errors or {},
         problem=problem,
