@@ -1,5 +1,7 @@
 """Checks of a page's layout, accessibility and size."""
 
+from typing import NamedTuple
+
 from axe_playwright_python.async_playwright import Axe
 from playwright.async_api import Browser, Page
 
@@ -7,6 +9,8 @@ from services.portal.static_files import STYLE_SHEET
 from tests.browser.plain_page import PlainPage
 from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH
 
+LAPTOP_WIDTH = 1366
+SCREEN_HEIGHT_BY_WIDTH = {**VIEWPORT_HEIGHT_BY_WIDTH, LAPTOP_WIDTH: 768}
 MAX_TRANSFERRED_BYTES = 40_000
 MAX_PAGE_BYTES = 50_000
 MAX_AGENDA_ITEM_BYTES = 7_500
@@ -45,8 +49,34 @@ MEASURE_CASE_JS = f"""markup => {{
   ({SHOW_MARKUP_JS})(markup);
   const status = document.querySelector('#nothing-needed')
     ?? document.querySelector(':is([data-complaint], section.now) h2');
-  return [status.getBoundingClientRect().bottom, document.documentElement.scrollHeight];
+  const afterPayment = document.querySelectorAll('#paid, section.now:has(#paid) .button');
+  const bottom = Math.max(...[status, ...afterPayment].map(e => e.getBoundingClientRect().bottom));
+  return [bottom, document.documentElement.scrollHeight];
 }}"""
+MEASURE_DESK_JS = f"""markup => {{
+  ({SHOW_MARKUP_JS})(markup);
+  const main = document.querySelector('main'), texts = document.createTreeWalker(main, NodeFilter.SHOW_TEXT);
+  let letters = 0, small = 0;
+  while (texts.nextNode()) {{
+    const {{data, parentElement}} = texts.currentNode, count = data.replace(/\\s/g, '').length;
+    if (!count || !parentElement.checkVisibility()) continue;
+    letters += count;
+    if (Math.round(parseFloat(getComputedStyle(parentElement).fontSize)) < 14) small += count;
+  }}
+  const getBottom = e => e.getBoundingClientRect().bottom, button = main.querySelector('.button:not(.plain)');
+  const rows = [...main.querySelectorAll('tbody tr')].filter(row => getBottom(row) <= innerHeight);
+  const measures = [small / letters, button && getBottom(button), rows.length];
+  document.body.replaceChildren();
+  return measures;
+}}"""
+
+
+class DeskMeasures(NamedTuple):
+    """`small_text_share` is that of the letters under 14 px."""
+
+    small_text_share: float
+    main_button_bottom: float | None
+    rows_on_first_screen: int
 
 
 class LayoutChecker:
@@ -70,11 +100,14 @@ class LayoutChecker:
         await self._check(page, width, is_audited=self._is_exhaustive)
 
     async def assert_status_is_on_the_first_of_four_screens(self, page: PlainPage) -> None:
-        """Check an applicant's case on a phone, before anything is expanded."""
+        """Check an applicant's case on a phone, before anything is expanded. A payment and the step after it count as status."""
         status, height = await (await self._get_tab(360)).evaluate(MEASURE_CASE_JS, page.response.text)
         screen = VIEWPORT_HEIGHT_BY_WIDTH[360]
         assert status <= screen, (page.response.url, status)
         assert height <= 4 * screen, (page.response.url, height)
+
+    async def measure_on_laptop(self, page: PlainPage) -> DeskMeasures:
+        return DeskMeasures(*await (await self._get_tab(LAPTOP_WIDTH)).evaluate(MEASURE_DESK_JS, page.response.text))
 
     async def _check(self, page: PlainPage, width: int, is_audited: bool) -> None:
         tab = await self._get_tab(width)
@@ -83,7 +116,7 @@ class LayoutChecker:
 
     async def _get_tab(self, width: int) -> Page:
         if width not in self._tabs:
-            tab = await self._browser.new_page(viewport={"width": width, "height": VIEWPORT_HEIGHT_BY_WIDTH[width]})
+            tab = await self._browser.new_page(viewport={"width": width, "height": SCREEN_HEIGHT_BY_WIDTH[width]})
             await tab.set_content("<!doctype html>")
             await tab.evaluate(ADOPT_STYLE_JS, STYLE_SHEET.content.decode())
             await tab.evaluate(Axe().axe_script)

@@ -30,6 +30,7 @@ pytestmark = pytest.mark.own_installation
 
 KINDS = [page.name for page in SAMPLE_PAGES]
 KINDS_WITH_PICTURES = ("service-diagrams", "help-guide", "case-diagram")
+SHEET_KINDS = ("evaluation", "evaluation-open", "evaluation-body", "evaluation-reporter")
 AUDITED_KINDS = {
     *("services", "help-guide", "paper", "register", "selection-mixed", "scoring", "command", "incomplete-packages"),
     *("payments", "sitting-to-print", "application", "complaint-in-list", "second-factor", "policies"),
@@ -130,6 +131,10 @@ async def test_page_is_small_safe_and_readable(
             await layout.assert_fits(page, width)
     if page.select("main.own"):
         await layout.assert_status_is_on_the_first_of_four_screens(page)
+    if page.select("body.desk"):
+        measures = await layout.measure_on_laptop(page)
+        assert measures.small_text_share < 0.5
+        assert sample.name not in SHEET_KINDS or measures.main_button_bottom <= 400
     for language in other_languages if exhaustive else ():
         await layout.assert_fits(await open_and_check_markup(visitors, sample, language))
 

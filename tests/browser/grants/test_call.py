@@ -14,6 +14,7 @@ from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.web.work_groups import MAX_ITEMS_PER_GROUP
 from tests.browser.grants.department import Department, run_department
+from tests.browser.page_checks import LayoutChecker
 from tests.browser.plain_page import PlainPage, read_text
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.paper_faults import Sent, list_faults
@@ -275,7 +276,7 @@ async def pay(department: Department, winners: list[Project]) -> None:
     assert await list_work(department, "executor") == []  # The reports are the recipients' turn.
 
 
-async def see_payment_in_cabinet(department: Department, winner: Project) -> None:
+async def see_payment_in_cabinet(department: Department, winner: Project, layout: LayoutChecker) -> None:
     page = await department.open("winner", "/cabinet")
     receipt = {"application": winner.receipt.read("h1 .num"), "code": winner.receipt.read("[data-code]")}
     await page.submit({"number": winner.iin, "password": DEMO_PASSWORD, **receipt})
@@ -285,6 +286,7 @@ async def see_payment_in_cabinet(department: Department, winner: Project) -> Non
     assert first_card.startswith("Paid: 1 000 000 ₸ 28 April Hand in the report"), first_card
     assert len(page.select("[data-command=hand-in-report]")) == 1
     assert not page.select("[data-obligation]")
+    await layout.assert_status_is_on_the_first_of_four_screens(page)
 
 
 async def enter_report(department: Department, project: Project, unspent: int) -> None:
@@ -354,7 +356,9 @@ async def check_papers(department: Department, refused: Project, debtor: Project
 @pytest.mark.own_installation
 @pytest.mark.parametrize(("count", "total"), [(2, 2_010_000), exhaustive_case(30, 34_350_000)])
 @pytest.mark.typesets
-async def test_call_runs_from_its_set_up_to_a_repayment(tmp_path: Path, count: int, total: int) -> None:
+async def test_call_runs_from_its_set_up_to_a_repayment(
+    tmp_path: Path, layout: LayoutChecker, count: int, total: int
+) -> None:
     """The best project brings 400,000 of 1,800,000 tenge: enough for the template's 20 %, but not for the copy's 25 %."""
     winners = [Project(index, is_recommended=index > 0) for index in range(count)]
     ineligible = Project(40, own=400_000, points=9)
@@ -372,7 +376,7 @@ async def test_call_runs_from_its_set_up_to_a_repayment(tmp_path: Path, count: i
         await sign_contracts(department, winners)
         await pay(department, winners)
         assert len(department.shown) <= 25, department.shown
-        await see_payment_in_cabinet(department, winners[0])
+        await see_payment_in_cabinet(department, winners[0], layout)
         assert not (await department.open("head", "/cases?late=ever")).select("main tbody tr")
         await review_reports(department, *winners[:2])
         await check_papers(department, ineligible, winners[1])

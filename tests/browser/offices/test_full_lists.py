@@ -4,7 +4,7 @@ from reglament.demo.environment import DemoEnvironment, FictionalApplicant
 from reglament.demo.step_requests import register_application
 from services.portal.current_work import TASKS_PER_PAGE
 from services.portal.offices.register import pages as register
-from tests.browser.page_checks import assert_page_is_small
+from tests.browser.page_checks import LayoutChecker, assert_page_is_small
 from tests.browser.visitors import Visitors
 from tests.journeys.installation import Installation
 from tests.journeys.officials import hire_official
@@ -25,7 +25,9 @@ async def register_without_scans(stage: DemoEnvironment, seed: str) -> str:
     return str((await (await stage.get_client("clerk")).command(*request))["id"])
 
 
-async def test_full_register_queue_and_selection_are_small(installation: Installation, visitors: Visitors) -> None:
+async def test_full_register_queue_and_selection_are_small(
+    installation: Installation, visitors: Visitors, layout: LayoutChecker
+) -> None:
     stage = await prepare_stage(installation, build_hardship("full"))
     for place in range(max(TASKS_PER_PAGE, register.ROWS_PER_PAGE)):
         application = await register_without_scans(stage, f"full list {place}")
@@ -38,5 +40,6 @@ async def test_full_register_queue_and_selection_are_small(installation: Install
             listed = [box.get("value") for box in page.select("[name=case]")]
             assert len(listed) == rows
             assert_page_is_small(page)
+        assert (await layout.measure_on_laptop(page)).rows_on_first_screen >= 9
     await page.submit({"case": listed}, page.read("#selection button"))
     assert_page_is_small(page)
