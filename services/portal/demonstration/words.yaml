@@ -87,9 +87,9 @@ stage-stopped:
   en: "The case no longer plays. The cabinet and the events follow what you do."
 stage-cabinet: {kk: "Өтініш берушінің кабинеті", ru: "Кабинет заявителя", en: "The applicant's cabinet"}
 stage-cabinet-how:
-  kk: "Нақты бет. WebSocket арқылы жаңарады."
-  ru: "Настоящая страница с её WebSocket."
-  en: "The real page, updated over its WebSocket."
+  kk: "Нақты бет, қадамдары жоғарыға шығарылған."
+  ru: "Настоящая страница, шаги вынесены наверх."
+  en: "The real, live page, with its steps on top."
 stage-no-case-yet: {kk: "Өтініш әлі берілген жоқ.", ru: "Заявление ещё не подано.", en: "The application has not been filed yet."}
 stage-events: {kk: "Сервистер арасындағы оқиғалар", ru: "События между сервисами", en: "Events between the services"}
 stage-event: {kk: "Оқиға", ru: "Событие", en: "Event"}
