@@ -226,13 +226,16 @@ class CaseStory:
         return await self.add_event("commission", event)
 
     async def play_sitting_and_approval(self, outcome: str = "granted") -> None:
+        await self.play_sitting(outcome)
+        await self.approve_protocol(outcome)
+
+    async def play_sitting(self, outcome: str) -> None:
         await self.schedule()
         await self.hold_sitting()
         await self.decide(outcome)
         await self.draw_protocol(outcome)
         for hour, member in ((5, ASEL), (6, BOLAT), (9, DANA)):
             await self.sign_protocol(member, hour)
-        await self.approve_protocol(outcome)
 
     async def correct_registration(self, field: str, now: str) -> NewEventRow:
         was, mended = self.personal("Алия Сериккызы"), self.personal(now)

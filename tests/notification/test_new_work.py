@@ -12,6 +12,7 @@ from services.notification.notice.handlers import notify_applicant
 from services.notification.queues.sweep import escalate_overdue_actions
 from services.notification.settings import MailSettings
 from shared.calendar.today import DEFAULT_TIME_ZONE
+from shared.contracts.hearing import RefusalIntended
 from shared.contracts.intake import Absence, AbsencesRecorded, ExecutorAssigned
 from shared.contracts.recalculations import BenefitReviewChanged
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
@@ -19,7 +20,15 @@ from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.web.commands import ActorContext
 from tests.notification.harness import DANA, ERLAN, GULNAR
-from tests.notification.story import DOCUMENT_ISSUER, ON_PAPER, PROVIDER, advance_watermarks, official_caller, utc
+from tests.notification.story import (
+    DOCUMENT_ISSUER,
+    ON_PAPER,
+    PROVIDER,
+    SITTING,
+    advance_watermarks,
+    official_caller,
+    utc,
+)
 
 ONE_DAY = timedelta(days=1)
 
@@ -116,6 +125,26 @@ async def test_sitting_is_emailed_on_its_day(harness, story, add_official, run_m
         harness.clock.at = utc(12, 4 + days, 3)
         mailed.append(len(await run_mail_round(ONE_DAY * days)))
     assert mailed == [0, 1, 0]
+
+
+async def test_approval_is_emailed_when_the_last_hearing_of_its_sitting_ends(
+    harness, story, add_official, run_mail_round
+):
+    await add_official(GULNAR, "chair", "en")
+    harness.clock.at = utc(11, 26, 9, 5)
+    for case, outcome in ((await harness.new_story(), "granted"), (story, "refused")):
+        await case.register()
+        await case.admit()
+        await harness.wait_until_idle()
+        await case.play_sitting(outcome)
+    periods = {"told_at": utc(12, 6, 9), "object_until": utc(12, 10, 12), "refuse_from": utc(12, 11, 3)}
+    refusal = {"refusing_step": "decide", "ground": "court-ban", "reasons": story.personal("–"), "sitting": SITTING}
+    await story.add_event("commission", RefusalIntended(happened_at=utc(12, 6, 9), **refusal, **periods))
+    mailed = []
+    for days in range(2):
+        harness.clock.at = utc(12, 10 + days, 4)
+        mailed.append(len(await run_mail_round(ONE_DAY * days)))
+    assert mailed == [0, 1]
 
 
 async def test_email_lists_only_the_most_urgent_tasks(harness, add_official, run_mail_round, smtp, story, monkeypatch):

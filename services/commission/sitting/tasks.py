@@ -3,6 +3,7 @@
 from collections.abc import Container, Iterator
 from dataclasses import dataclass
 from datetime import datetime
+from typing import NamedTuple
 from uuid import UUID
 
 from services.commission.sitting.model.domain import Sitting
@@ -26,6 +27,12 @@ class SittingTask:
     part: str | None = None
     command: str | None = None
     at: datetime | None = None
+
+
+class OwnTasksAtSitting(NamedTuple):
+    sitting: SittingSummary
+    is_secretary: bool
+    tasks: list[SittingTask]
 
 
 def iter_tasks_outside_meeting(

@@ -1,7 +1,7 @@
 """The routes that list what waits for the caller: sittings, votes, signatures, payments, confirmations and reviews."""
 
 from collections.abc import Iterable
-from typing import Annotated, NamedTuple
+from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request, Response
@@ -17,7 +17,12 @@ from services.commission.projections import (
 from services.commission.sitting.access import load_sittings
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.projections import SittingSummary, query_sittings_by_id
-from services.commission.sitting.tasks import SittingTask, iter_tasks_during_meeting, iter_tasks_outside_meeting
+from services.commission.sitting.tasks import (
+    OwnTasksAtSitting,
+    SittingTask,
+    iter_tasks_during_meeting,
+    iter_tasks_outside_meeting,
+)
 from services.commission.waiting.hearings import apply_hearings_to_tasks, awaits_last_signature
 from services.commission.waiting.money import load_money_work
 from services.commission.waiting.reviews import load_review_work
@@ -35,12 +40,6 @@ from shared.web.read_your_writes import ReadYourWrites
 from shared.web.work_groups import CountsOnly, disclose_work_groups
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["queues"])
-
-
-class OwnTasksAtSitting(NamedTuple):
-    sitting: SittingSummary
-    is_secretary: bool
-    tasks: list[SittingTask]
 
 
 @router.get(
