@@ -45,7 +45,9 @@ def build_sms_rows(subject: str, rows: list[EventRow], context: ProjectionContex
     ]
 
 
-SMS_PROJECTION = Projection("sms", CREATE_TABLE_SQL, is_case_event, load_projection_context, build_sms_rows)
+SMS_PROJECTION = Projection(
+    "sms", CREATE_TABLE_SQL, is_case_event, load_projection_context, build_sms_rows, fold_version=2
+)
 
 
 async def fetch_pending_sms(store: EventStore, now: datetime) -> list[PendingMessage]:
