@@ -88,6 +88,14 @@ def test_first_full_phone_of_a_cell_is_kept(read, cell, kept) -> None:
     assert read(f"{HEADINGS};Телефон\n{ROW};{cell}") == [EXPECTED | {"phone": kept}]
 
 
+def test_sole_benefit_need_not_be_named(read, catalogue: Catalogue) -> None:
+    sole = [one for one in catalogue.choices["benefit"] if one.code == "taught-at-home"]
+    narrow = catalogue._replace(choices=catalogue.choices | {"benefit": sole})
+    table = f"{HEADINGS}\n{ROW}".replace("Вид помощи;", "").replace("taught-at-home;", "")
+    assert read(table, catalogue=narrow) == [EXPECTED]
+    assert [code for _, code in read(table)] == ["value-not-chosen"]
+
+
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_filled_template_needs_no_matching(read, catalogue: Catalogue, language) -> None:
     book = load_workbook(BytesIO(build_blank_workbook(catalogue, language)))

@@ -59,6 +59,10 @@ class RecordReader:
         self._match_values()
         services = self._list_possible_services()
         kind = self._find_kind(services)
+        if kind in ("benefit", "help") and (sole := self._find_sole_benefit()):
+            self.codes["benefit"] = sole
+            services = self._list_possible_services()
+            kind = self._find_kind(services)
         if len(services) > 1 and (kind not in ("benefit", "help") or "benefit" in self.codes):
             self._ask_for("service")
         for code in _COLUMNS_THAT_CONTRADICT_KIND.get(kind, ()):
@@ -145,6 +149,12 @@ class RecordReader:
                 self.codes[name] = code
             if code is None:
                 self._refuse(column, refusals.ValueNotMatched())
+
+    def _find_sole_benefit(self) -> str | None:
+        """Return the provider's only benefit, if the row names none."""
+        choices = self.matcher.catalogue.choices["benefit"]
+        is_named = "benefit" in self.codes or self.values.get("benefit")
+        return choices[0].code if len(choices) == 1 and not is_named else None
 
     def _list_possible_services(self) -> list[Service]:
         """A row need not name its service if only one can have its benefit, its step or its kind."""
