@@ -415,6 +415,9 @@ problems:
       kk: Істің барысын жеке кабинеттен қараңыз.
       ru: Посмотрите ход дела в личном кабинете.
       en: Look at the case in the personal cabinet.
+  too-late-to-withdraw:
+    title: {kk: Өтінішті енді кері қайтарып алуға болмайды, ru: Отозвать заявление уже нельзя, en: It is too late to withdraw the application}
+    fix: {kk: Істің нәтижесін күтіңіз., ru: Дождитесь результата по делу., en: Wait for the result of the case.}
   answer-too-late:
     title: {kk: Түзету мерзімі өтіп кетті, ru: Срок для исправлений истёк, en: The deadline for corrections has passed}
     detail: {kk: "Мерзімнің соңы: {until}.", ru: "Срок истёк: {until}.", en: "It ended at {until}."}

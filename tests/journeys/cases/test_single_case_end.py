@@ -122,6 +122,8 @@ class TestApplicationWithdrawnByTheCommission:
         state = await filing.get_cabinet_state()
         templates = [m["template"] for m in state["messages"]]
         assert (state["result"], "withdrawal-declined-contract" in templates) == (None, True)
+        offers = await filing.applicant.get(f"{filing.path}/commands")
+        assert [bool(offer["caution"]) for offer in offers if offer["name"] == "withdraw"] == [True]
         await sitting.draft_protocol()
         await sitting.sign("member-1", "member-2")
         await sitting.approve()

@@ -29,7 +29,7 @@ from services.intake.cases.application.counter import (
 from services.intake.cases.application.default_sum import make_sum_optional
 from services.intake.cases.application.details import ADDRESS_FORM_SCHEMA, EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
 from services.intake.cases.application.fee import build_warning_if_fee_payment_unconfirmed
-from services.intake.cases.application.refusals import SameDocumentsAlreadyFiled
+from services.intake.cases.application.refusals import SameDocumentsAlreadyFiled, TooLateToWithdraw
 from services.intake.cases.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
 from services.intake.cases.recipient_list.available_commands import list_commands_for_benefit_recipients
 from services.intake.identity.account.known_names import NAME_CONFIRMATION_FIELD_SCHEMA
@@ -40,6 +40,7 @@ from shared.case.deadlines.total_deadline import BRING_DOCUMENTS_STEP_KIND
 from shared.case.money.payment_details import pays_money_to_applicant
 from shared.case.people.address import does_procedure_include_home_visit, get_applicant_address
 from shared.case.people.representation import get_representative
+from shared.case.withdrawal import find_event_that_blocks_withdrawal
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.procedure.act import RegulationEdition
@@ -103,7 +104,11 @@ def list_available_commands(
     if case.get_steps_of_kind("send"):
         yield _build_send_materials_command(case, language)
     yield CandidateCommand(
-        "withdraw", handlers.request_withdrawal, path_params, preset_fields_to_stop_applicant_backdating(caller)
+        "withdraw",
+        handlers.request_withdrawal,
+        path_params,
+        preset_fields_to_stop_applicant_backdating(caller),
+        caution=TooLateToWithdraw() if find_event_that_blocks_withdrawal(case) else None,
     )
     yield from _iter_correction_password_and_representative_commands(case, language)
     yield from list_commands_for_benefit_recipients(case, language)

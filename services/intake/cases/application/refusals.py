@@ -238,3 +238,7 @@ class CorrectionChangesSteps(Refused):
 
     status = 422
     param_names = ("steps",)
+
+
+class TooLateToWithdraw(Refused):
+    """The step that ends withdrawal is done. This is only a caution: a request is still recorded, and then declined."""
