@@ -2768,6 +2768,14 @@ class ComplaintsResponse(TypedDict):
 
 
 @final
+class CoveredPeriodResponse(TypedDict):
+    number: str
+    benefit: str
+    last_day: str
+    apply_from: str
+
+
+@final
 class EarlierCaseResponse(TypedDict):
     id: str
     number: str
@@ -2784,6 +2792,7 @@ class EarlierCaseResponse(TypedDict):
     is_revoked: bool
     stopped_because: str | None
     owed: str | None
+    covered: CoveredPeriodResponse | None
     anew_of: str | None
     successor: str | None
 
@@ -3058,6 +3067,7 @@ class DraftApplicationResponse(TypedDict):
     documents: list[DraftDocumentResponse]
     complete: bool
     grounds: dict[str, str]
+    covered: list[CoveredPeriodResponse]
     opens: str | None
     closes: str | None
     outside_call: bool

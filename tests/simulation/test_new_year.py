@@ -278,6 +278,20 @@ class TestExpiringBenefits:
         assert "BenefitEndAnnounced" not in [row.type for row in office.system.network.published]
         assert "No benefit ends" in (await office.open_page("official", f"/expiring/{PROVIDER}")).text
 
+    async def test_filing_warns_until_the_first_day_to_apply_again(self, office: Office) -> None:
+        history = await play(office, REGISTER + grant("taught-at-home"))
+        world = history.player.world
+        renewal = f"/cases/{world.cases['A'].id}/renewal"
+        for days, is_warned in ((0, True), (70, False)):
+            await go_on(history, f"- {{do: wait, enter: {{days: {days}}}}}")
+            applicant = world.get_token("applicant", "intake A")
+            started = await office.open_page(applicant, renewal, {"key": uuid4().hex})
+            draft = await office.open_page(applicant, started.headers["location"])
+            counter = await office.open_page("official", "/known-applicant", {"number": world.resolve("person-1")})
+            for page in (draft, counter):
+                assert page.status_code == 200
+                assert bool(re.search(r"granted until 31\sDecember.*is 1\sJanuary\s2027", page.text)) == is_warned
+
     async def test_new_application_takes_over_details_but_no_proof(self, office: Office) -> None:
         registration = REGISTER.replace("project.title", "applicant.phone: '+77015550123', project.title")
         history = await play(office, registration + grant("taught-at-home"))

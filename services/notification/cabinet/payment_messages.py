@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any
 
-from services.notification.deadline.benefit_end import calculate_benefit_end
+from shared.case.benefit_end import calculate_benefit_end
 from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.events import CaseEvent

@@ -1,48 +1,13 @@
-"""Decides when a granted benefit ends, and when its recipient is reminded of that."""
+"""Decides when a recipient is reminded that a benefit ends."""
 
 from collections.abc import Iterator
-from datetime import date, datetime, time, timedelta
-from typing import NamedTuple
+from datetime import datetime, time, timedelta
 
 from services.notification.deadline.rules import load_reminder_rules
 from shared.calendar.deadline import ONE_DAY
+from shared.case.benefit_end import BenefitEnd, find_end_of_standing_benefit
 from shared.case.case import Case
-from shared.case.disputes.revocation import find_standing_revocation
-from shared.case.money.payment_status import calculate_payment_status, find_last_covered_day, get_granted_benefit
-from shared.case.successors import get_year_that_grant_counts_for
-from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.notification import BenefitEndAnnounced
-
-
-class BenefitEnd(NamedTuple):
-    """`apply_from` is the first day on which a new application can continue the benefit."""
-
-    benefit: str
-    last_day: date
-    apply_from: date
-
-
-def calculate_benefit_end(case: Case) -> BenefitEnd | None:
-    """Return the end that the decision gave a recurring benefit or a right, even if it was stopped since."""
-    gives, rules = get_granted_benefit(case), case.procedure.gives
-    determined = case.get_latest_event(ApplicationDetermined)
-    if case.is_erased or not (gives and rules and determined):
-        return None
-    if not (gives.last or gives.every):
-        return None
-    last_day = find_last_covered_day(gives)
-    apply_from = gives.renew or last_day + ONE_DAY
-    if rules.once_a_year:
-        apply_from = max(apply_from, date(get_year_that_grant_counts_for(case, determined.happened_at) + 1, 1, 1))
-    return BenefitEnd(gives.what, last_day, apply_from)
-
-
-def find_end_of_standing_benefit(case: Case) -> BenefitEnd | None:
-    """Return None also for a benefit that is stopped or revoked, whose recipient must not be invited to renew it."""
-    end, gives = calculate_benefit_end(case), get_granted_benefit(case)
-    if not (end and gives) or calculate_payment_status(case, gives).ground or find_standing_revocation(case):
-        return None
-    return end
 
 
 def calculate_reminder_period(case: Case, end: BenefitEnd) -> tuple[datetime, datetime]:

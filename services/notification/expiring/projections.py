@@ -7,7 +7,8 @@ from collections.abc import Collection
 from datetime import date, datetime
 
 from services.notification.cabinet.projections import SERVICE_NAME
-from services.notification.deadline.benefit_end import calculate_reminder_period, find_end_of_standing_benefit
+from services.notification.deadline.benefit_end import calculate_reminder_period
+from shared.case.benefit_end import find_end_of_standing_benefit
 from shared.case.people.representation import get_representative
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.case.routine_events import is_pay_list_confirmation

@@ -10,7 +10,8 @@ from uuid import UUID
 from services.notification.cabinet.messages import build_messages_with_trigger_events
 from services.notification.cabinet.payments import describe_grant_payment
 from services.notification.cabinet.turns import find_turn_of_notice
-from services.notification.deadline.benefit_end import calculate_reminder_period, find_end_of_standing_benefit
+from services.notification.deadline.benefit_end import calculate_reminder_period
+from shared.case.benefit_end import find_end_of_standing_benefit
 from shared.case.case import Case
 from shared.case.delivery.record import Delivery, find_delivery
 from shared.case.disputes.complaint_period import is_notice_of_decision

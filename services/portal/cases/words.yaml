@@ -128,6 +128,10 @@ person-language: {kk: "Тілі", ru: "Язык", en: "Language"}
 person-language-kk: {kk: "қазақша", ru: "казахский", en: "Kazakh"}
 person-language-ru: {kk: "орысша", ru: "русский", en: "Russian"}
 person-language-en: {kk: "ағылшынша", ru: "английский", en: "English"}
+covered-period:
+  kk: "«{0}» тағайындалып қойған, соңғы күні – {1} (өтініш {2}). Сол мерзімге ол екінші рет тағайындалмайды. Жаңа өтініш берудің бірінші күні: {3}."
+  ru: "Уже назначено: «{0}», по {1} (заявление {2}). За тот же срок второй раз не назначают. Первый день для нового заявления: {3}."
+  en: "“{0}” is already granted until {1} (application {2}). It is not granted twice for the same period. The first day for a new application is {3}."
 earlier-cases: {kk: "Басқа жүгінулері", ru: "Другие обращения", en: "Other applications"}
 earlier-none: {kk: "Жүйеде бұл мекемеге басқа жүгінуі жоқ.", ru: "Других обращений в это учреждение в системе нет.", en: "The system has no other application to this office."}
 earlier-helped-this-year: {kk: "Биыл көмек тағайындалған", ru: "В этом году помощь уже назначали", en: "Already helped this year"}

@@ -235,7 +235,7 @@ problems:
       ru: Откажите на основании заключения комиссии.
       en: Refuse it on the commission's conclusion.
   given-already:
-    title: {kk: Бұл көмек осы жылы берілген, ru: Такая помощь в этом году уже оказана, en: The same benefit was already granted this year}
+    title: {kk: Бұл көмек осы кезеңге тағайындалып қойған, ru: Такая помощь за этот период уже назначена, en: The same benefit was already granted for this period}
     detail: {kk: "Көмек: {what}. Өтініш нөмірі: {number}.", ru: "Помощь: {what}. Номер заявления: {number}.", en: "Benefit: {what}. In application {number}."}
     fix:
       kk: Көмек тек отбасының бір мүшесіне берілсе, қалғандары оны ала алады. Отбасы құрамын түзетіңіз немесе алдымен бұрынғы отбасының ай сайынғы көмегін сол адамсыз қайта есептеңіз. Әйтпесе осы негізбен бас тартыңыз; көмекті келесі кезеңге қайта сұрауға болады.

@@ -77,7 +77,7 @@ class CommissionFoundNoNeedForAssistance(Refused, code="found-unneeded"):
 
 
 class BenefitAlreadyGrantedThisYear(Refused, code="given-already"):
-    """The benefit cannot be granted, because a beneficiary already got it this year, in the application `number`."""
+    """The benefit cannot be granted, because a beneficiary already has it for that period, in the application `number`."""
 
     param_names = ("number", "what")
 

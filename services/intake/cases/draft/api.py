@@ -13,6 +13,7 @@ from services.intake.cases.application.scan_files import list_scan_digests_of_al
 from services.intake.cases.application.uploads import ScanUploadedResponse
 from services.intake.cases.draft import commands, filing, handlers
 from services.intake.cases.draft.missing_documents import record_documents_missing_from_draft
+from services.intake.cases.draft.previous import list_covered_periods
 from services.intake.cases.draft.refusals import DraftIncomplete
 from services.intake.cases.draft.schemas import (
     DraftApplicationListItem,
@@ -69,7 +70,8 @@ async def get_draft(
         if calls
         else (None, None)
     )
-    return build_draft_response(current_draft, scans, call, language)
+    covered = await list_covered_periods(work, caller, current_draft.account, current_draft.edition.procedure, language)
+    return build_draft_response(current_draft, scans, call, covered, language)
 
 
 @router.post(

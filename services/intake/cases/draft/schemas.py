@@ -7,6 +7,7 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.cases.application.available_commands import POWER_OF_ATTORNEY_DOCUMENT_CODE, get_settlement_names
+from services.intake.cases.application.covered_period import CoveredPeriodResponse
 from services.intake.cases.draft.content import list_documents_to_upload
 from services.intake.cases.draft.handlers import LoadedDraftApplication
 from shared.contracts.schema_names import published_as
@@ -79,6 +80,9 @@ class DraftApplicationResponse(DraftApplicationListItem):
         default_factory=dict,
         description="The grounds of refusal that the answers make true: titles by code. They do not prevent filing",
     )
+    covered: list[CoveredPeriodResponse] = Field(
+        default_factory=list, description="The applicant's benefits under this procedure. They do not prevent filing"
+    )
     opens: AwareDatetime | None = Field(description="When the next call for applications opens, if none is open now")
     closes: AwareDatetime | None = Field(description="When the open call closes")
     outside_call: bool = Field(description="The procedure accepts applications only during calls, and none is open")
@@ -100,6 +104,7 @@ def build_draft_response(
     draft: LoadedDraftApplication,
     scans: dict[str, StoredDocumentMetadata],
     call: tuple[Call | None, Call | None],
+    covered: list[CoveredPeriodResponse],
     language: Language,
 ) -> DraftApplicationResponse:
     """Build the full response for a draft application.
@@ -115,6 +120,7 @@ def build_draft_response(
         parts=_build_draft_sections(draft, missing, language),
         documents=_build_draft_document_responses(draft, missing.get("documents", ()), scans, language),
         complete=not missing,
+        covered=covered,
         grounds=describe_holding_grounds(draft.answers.calculator, language),
         opens=local_time_to_instant(next_call.opens, zone) if next_call and not open_call else None,
         closes=local_time_to_instant(open_call.closes, zone) if open_call else None,

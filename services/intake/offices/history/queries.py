@@ -1,10 +1,12 @@
 """Collects a person's other cases at a provider: their own applications, and the lists of recipients that name them."""
 
 from collections.abc import Iterable
+from datetime import datetime
 from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
+from services.intake.cases.application.covered_period import describe_covered_period
 from services.intake.identity.account.accounts import load_account_by_current_or_former_id
 from services.intake.identity.account.domain import Account
 from services.intake.offices.history.schemas import EarlierCaseResponse, PersonHistoryResponse
@@ -68,12 +70,12 @@ async def build_history(
 ) -> PersonHistoryResponse:
     items = []
     for case in cases:
-        year = case.calendar.to_local_date(work.now).year
         if part := account.list_part_by_application.get(case.application):
             if grant := await _find_benefit_granted_to_listed_person(work, case, part, account.account):
+                year = case.calendar.to_local_date(work.now).year
                 items.append(_build_history_entry_for_listed_recipient(case, grant, year, language))
         elif is_own_application(case, account.account):
-            items.append(_build_history_entry_for_application(case, year, language))
+            items.append(_build_history_entry_for_application(case, work.now, language))
     this_year = [item for item in items if item.this_year]
     return PersonHistoryResponse(
         items=sorted(items, key=lambda item: (item.received_at, item.number), reverse=True),
@@ -98,7 +100,7 @@ async def _find_benefit_granted_to_listed_person(
     return found and found.model_copy(update={"gives": get_benefit_of_listed_person(case, found.gives, change)})
 
 
-def _build_history_entry_for_application(case: Case, year: int, language: Language) -> EarlierCaseResponse:
+def _build_history_entry_for_application(case: Case, now: datetime, language: Language) -> EarlierCaseResponse:
     outcome, ended = get_case_status_for_register(case), case.progress.ended
     is_granted = outcome == "granted"
     determination = case.get_latest_event(ApplicationDetermined) if is_granted else None
@@ -122,7 +124,8 @@ def _build_history_entry_for_application(case: Case, year: int, language: Langua
         owed=standing.owed if standing and Decimal(standing.owed) else None,
         this_year=decided_at is not None
         and not is_revoked
-        and get_year_that_grant_counts_for(case, decided_at) == year,
+        and get_year_that_grant_counts_for(case, decided_at) == case.calendar.to_local_date(now).year,
+        covered=describe_covered_period(case, now, language),
         anew_of=case.registered.predecessors[-1].number if case.registered.predecessors else None,
         successor=cancellation.number if (cancellation := find_decision_cancelled_event(case)) else None,
     )

@@ -5,6 +5,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
+from services.intake.cases.application.covered_period import CoveredPeriodResponse
 from services.intake.offices.register.filters import RegisterOutcome
 
 
@@ -28,6 +29,7 @@ class EarlierCaseResponse(BaseModel):
     is_revoked: bool = Field(False, description="Whether the grant is cancelled for false documents")
     stopped_because: str | None = Field(None, description="The title of the ground, if an own benefit is stopped")
     owed: str | None = Field(None, description="Tenge that is still owed for an own benefit, if any")
+    covered: CoveredPeriodResponse | None = Field(None, description="Set while it is too early to apply for it again")
     anew_of: str | None = Field(
         None, description="The number of the case whose cancelled decision this one makes again"
     )
