@@ -121,6 +121,14 @@ async def test_budget_shows_what_the_supported_cases_would_leave():
     assert 'Short by</dt>\n<dd class="late">150\u00a0₸' in page
 
 
+async def test_overview_counts_recipients_and_their_debts():
+    counts = {"running": 2, "due": 0, "unbanked": 0, "owing": 4}
+    payer = {"provider": "abai", "short_title": "Abai", "counts": counts, "owed": "156667.00"}
+    page = (await open_portal(payments=[payer]).get("/")).text
+    assert 'href="/payments/abai?part=running">Current recipients <b>2</b>' in page
+    assert '<b class="late">4</b> <small>156\u00a0667\u00a0₸' in page.replace(",", "\u00a0")
+
+
 async def test_tasks_due_today_include_those_at_sittings():
     deadlines = ("2016-01-29T18:30:00+06:00", "2016-02-01T18:30:00+06:00", "2016-02-02T18:30:00+06:00", None)
     at_sittings = [{"sitting": "s", "applications": [], "due": due} for due in deadlines]

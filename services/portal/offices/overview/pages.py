@@ -93,12 +93,12 @@ async def _fetch_urgent_work_and_budgets(
         count_benefit_reviews(visit),
         fetch_recently_switched_off_policies(visit),
     )
-    budget_holders = [p["provider"] for p in payers or () if p["provider"] == scope.get("provider", p["provider"])]
+    own_payers = [payer for payer in payers or () if payer["provider"] == scope.get("provider", payer["provider"])]
     calls, grant_budgets, checklist, budgets = await asyncio.gather(
         _fetch_grant_totals(visit, scope),
         _fetch_grant_budgets(visit, scope),
         fetch_checklist_in_season(visit),
-        asyncio.gather(*(_fetch_budget(visit, provider, today, running) for provider in budget_holders)),
+        asyncio.gather(*(_fetch_budget(visit, payer["provider"], today, running) for payer in own_payers)),
     )
     return {
         "unanswered": unanswered["all"],
@@ -106,6 +106,7 @@ async def _fetch_urgent_work_and_budgets(
         "own_work": own_work,
         "reviews": reviews,
         "calls": calls,
+        "payers": own_payers,
         "budgets": [*filter(None, budgets), *grant_budgets],
         "switched_off": switched_off,
         "checklist": checklist,
