@@ -1,5 +1,6 @@
 """Closing a ranking in the portal also drafts the protocol."""
 
+import httpx
 import pytest
 
 from services.portal.form_signing import FormSigner
@@ -14,5 +15,8 @@ async def test_closing_drafts_only_a_protocol_that_will_be_signed(needs_signatur
     api, requests = stub_api(ranking={"needs_signatures": needs_signatures}, protocol=protocol)
     form = {"version": FormSigner(b"secret").sign("a1", "7"), "key": "k"}
     browser = portal_browser(api, session=fake_token(role="secretary"))
-    assert (await browser.post(f"/sittings/{CASE_ID}/ranking/closing", data=form)).status_code == 303
+    response = await browser.post(f"/sittings/{CASE_ID}/ranking/closing?lang=en", data=form)
+    assert response.status_code == 303
+    message = FormSigner(b"secret").verify("a1", httpx.URL(response.headers["location"]).params["done"])
+    assert ("could not be drawn up" in message) == (protocol == 409)
     assert [path.rpartition("/")[2] for method, path, _ in requests if method == "POST"] == commands

@@ -318,6 +318,10 @@ ranking-changed-how:
   ru: Ничего не записано. Проверьте новый рейтинг ниже и подтвердите ещё раз.
   en: Nothing is recorded. Check the new ranking below, and confirm again.
 ranking-was-closed: {kk: "Конкурс қорытындысы шығарылды", ru: "Итоги конкурса подведены", en: "The ranking is closed"}
+ranking-was-closed-without-protocol:
+  kk: Конкурс қорытындысы шығарылды, бірақ хаттама ресімделмеді. Оны осы бетте ресімдеңіз
+  ru: Итоги конкурса подведены, но протокол оформить не удалось. Оформите его на этой странице
+  en: The ranking is closed, but the protocol could not be drawn up. Draw it up on this page
 call-money-and-line: {kk: "Конкурс қаражаты мен кезек", ru: "Деньги конкурса и очередь", en: "The call's money and who is next"}
 next-in-line: {kk: "Кезекте кім тұр", ru: "Кто следующий", en: "Next in line"}
 next-in-line-how:

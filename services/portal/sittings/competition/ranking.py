@@ -1,6 +1,5 @@
 """The pages of a competition: the ranking of applications, the confirmation before closing it, and the competition's budget."""
 
-from contextlib import suppress
 from uuid import UUID, uuid4
 
 from starlette.responses import Response
@@ -38,16 +37,19 @@ async def close_ranking_page(visit: PortalRequestContext) -> Response:
         return await _render_ranking(
             visit, "sittings/competition/closing.html", problem, 409 if is_stale else refused.status
         )
-    await _draft_protocol(visit, sitting_id)
-    return visit.redirect_with_message(visit.translate("ranking-was-closed"), f"/sittings/{sitting_id}")
+    message = "ranking-was-closed"
+    try:
+        await _draft_protocol(visit, sitting_id)
+    except ApiError:
+        message = "ranking-was-closed-without-protocol"
+    return visit.redirect_with_message(visit.translate(message), f"/sittings/{sitting_id}")
 
 
 async def _draft_protocol(visit: PortalRequestContext, sitting_id: UUID) -> None:
-    """Draft the protocol, unless that would make it final. If this fails, it stays the secretary's task."""
-    with suppress(ApiError):
-        ranking = await visit.api.read("/api/commission/v1/sittings/{sitting}/ranking", sitting=sitting_id)
-        if ranking["needs_signatures"]:
-            await visit.api.send_command("POST", f"{SITTINGS_API_PATH}/{sitting_id}/protocol", str(uuid4()), json={})
+    """Draft the protocol, unless that would make it final."""
+    ranking = await visit.api.read("/api/commission/v1/sittings/{sitting}/ranking", sitting=sitting_id)
+    if ranking["needs_signatures"]:
+        await visit.api.send_command("POST", f"{SITTINGS_API_PATH}/{sitting_id}/protocol", str(uuid4()), json={})
 
 
 async def _render_ranking(
