@@ -23,7 +23,11 @@ def select_account_warnings(security: AccountSecurityResponse, now: str | None) 
 
 
 def _find_first_code(notices: list[AccountNoticeListItem]) -> AccountNoticeListItem | None:
-    """Return the code with which the account's only password was chosen. Whoever knows that password has used it."""
+    """Return the code with which the account's only password was chosen. Whoever knows that password has used it.
+
+    A code from an office always sets a counter password. Any other password was chosen without that code.
+    """
     passwords = [index for index, notice in enumerate(notices) if notice["change"] in PASSWORD_CHANGES]
     earlier = notices[passwords[0] :] if len(passwords) == 1 else []
-    return next((notice for notice in earlier if notice["change"] == "code-issued"), None)
+    code = next((notice for notice in earlier if notice["change"] == "code-issued"), None)
+    return None if code and code["office"] and earlier[0]["change"] != "counter-password-set" else code
