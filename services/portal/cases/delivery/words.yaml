@@ -34,7 +34,7 @@ item-waits-for-delivery: {kk: "Тапсырылмаған", ru: "Не вруче
 hearings-are-over: {kk: "Қарсылық мерзімдері өтті. Хаттама күшіне ене алады.", ru: "Сроки возражений прошли. Протокол может вступить в силу.", en: "The time to object is over. The protocol can become final."}
 your-turn: {kk: "Сіздің кезегіңіз", ru: "Нужно ваше действие", en: "Your turn"}
 hearing-decided-undelivered: {kk: "Шешім қабылданды. Алдын ала шешімнің тапсырылғаны жазылмаған.", ru: "Решение принято. Вручение предварительного решения не записано.", en: "The decision was made. No delivery of its announcement is recorded."}
-delivery-sms-no-address: {kk: "бұл нөмірге SMS жіберілмейді", ru: "на этот номер SMS не отправляют", en: "the number takes no SMS"}
+delivery-sms-no-address: {kk: "SMS үшін нөмірі жоқ", ru: "нет номера для SMS", en: "no number for an SMS"}
 hand-over-gone: {kk: "Бұл хабарламаны енді тапсырудың қажеті жоқ", ru: "Это уведомление больше не нужно вручать", en: "This notice no longer needs handing over"}
 hand-over-due: {kk: "Бүгін тапсырылса, мерзімі: {0}", ru: "Если вручить сегодня, срок: {0}", en: "If delivered today, due {0}"}
 hand-over-rest: {kk: "Қалған жолдардың бәрі", ru: "Все остальные строки", en: "All other rows"}
