@@ -575,6 +575,7 @@ def signed_case():
         "status": {"code": "contract", "title": "Договор заключён"},
         "messages": [
             {
+                "id": "m1",
                 "template": "contract-signed",
                 "title": "Договор вступил в силу",
                 "text": "",

@@ -14,7 +14,11 @@ from starlette.responses import Response
 from services.portal.api_client import none_if_forbidden_or_not_found, none_if_unavailable
 from services.portal.api_types import ApplicationResponse, AvailableCommandResponse, PrintableDocumentListItem
 from services.portal.cases.calculations import fetch_calculations
-from services.portal.cases.case_headline import select_message_for_case_page_headline
+from services.portal.cases.case_headline import (
+    PAYMENT_MESSAGE_TEMPLATES,
+    find_document_of_headline,
+    select_message_for_case_page_headline,
+)
 from services.portal.cases.conversation import (
     fetch_conversation,
     prepare_inline_forms,
@@ -159,6 +163,7 @@ async def case_page(visit: PortalRequestContext) -> Response:
     complaints = person.application["complaints"] if person.application else None
     if complaints and complaints["registered"] and not papers:
         papers = await view.fetch_documents(*services, is_needed=True)
+    headline = select_message_for_case_page_headline(state)
     return visit.render_page(
         "cases/case.html",
         state=state,
@@ -166,7 +171,9 @@ async def case_page(visit: PortalRequestContext) -> Response:
         is_whole=view.part == WHOLE_PAGE,
         tabs=_list_tabs(view, conversation) if visit.handles_cases else None,
         is_paid=_has_paid_grant_in_force(state),
-        headline=select_message_for_case_page_headline(state),
+        headline=headline,
+        headline_paper=find_document_of_headline(state, headline, papers + notices),
+        is_payment_news=headline is not None and headline["template"] in PAYMENT_MESSAGE_TEMPLATES,
         person=person,
         conversation=conversation,
         channels=channels,

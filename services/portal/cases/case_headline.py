@@ -1,4 +1,4 @@
-"""Chooses the message to show at the top of an applicant's case page.
+"""Chooses the message to show at the top of an applicant's case page, and the document that goes with it.
 
 The latest message does not always describe the case: it may be about a password, or ask for a signature that has since
 been given. So the page of a running case shows the open step instead, unless a message explains what the case is
@@ -9,6 +9,7 @@ from services.portal.api_types import (
     ApplicantMessageResponse,
     ApplicationStateForOfficialResponse,
     ApplicationStateResponse,
+    PrintableDocumentListItem,
 )
 from services.portal.cases.state import CaseState
 
@@ -40,6 +41,14 @@ NON_HEADLINE_MESSAGE_TEMPLATES = frozenset(
     }
 )
 """The kinds of message that say nothing about a case's progress, and so are never shown as its headline."""
+PAYMENT_MESSAGE_TEMPLATES = frozenset(
+    {"payment-made", "payment-in-cash", "payment-recorded", "payment-confirmed", "payment-withheld"}
+)
+DOCUMENT_KIND_BY_MESSAGE_TEMPLATE = {
+    "benefit-recalculated": "recalculation",
+    "benefit-recalculated-to-nothing": "recalculation",
+    "result-extract": "extract",
+}
 
 
 def select_message_for_case_page_headline(state: CaseState) -> ApplicantMessageResponse | None:
@@ -47,7 +56,26 @@ def select_message_for_case_page_headline(state: CaseState) -> ApplicantMessageR
     if "messages" not in state:
         return None
     messages = [m for m in state["messages"] if m["template"] not in NON_HEADLINE_MESSAGE_TEMPLATES]
+    news = [m for m in messages if m["template"] not in PAYMENT_MESSAGE_TEMPLATES]
+    if news and news[-1]["template"] == "benefit-ends":  # The page shows the last payment above it.
+        return news[-1]
     return messages[-1] if messages and _does_message_still_describe_case(messages[-1]["template"], state) else None
+
+
+def find_document_of_headline(
+    state: CaseState, headline: ApplicantMessageResponse | None, documents: list[PrintableDocumentListItem]
+) -> PrintableDocumentListItem | None:
+    """Return None if the headline has no document. A refused case is headed by its refusal, whatever message came last."""
+    if "status" in state and state["status"]["code"] == "refused":
+        found = [one for one in documents if one["kind"] in ("refusal", "extract", "notice")]
+    elif headline:
+        kind = DOCUMENT_KIND_BY_MESSAGE_TEMPLATE.get(headline["template"])
+        found = [one for one in documents if one["kind"] == kind] or [
+            one for one in documents if f"/notices/{headline['id']}/" in one["href"]
+        ]
+    else:
+        found = []
+    return found[-1] if found else None
 
 
 def _does_message_still_describe_case(

@@ -56,6 +56,9 @@ repeated-ones: {kk: "Қайталанғандар", ru: "Повторы", en: "D
 repeated-why: {kk: "Бұл адамдар кестеде бірнеше рет жазылған. Бірінші жолы есептеледі, қалғандары сызылды.", ru: "Эти люди указаны в таблице несколько раз. Учтена первая строка, остальные вычеркнуты.", en: "These people appear in the table more than once. Only the first row counts."}
 no-unit: {kk: "Көрсетілмеген", ru: "Не указано", en: "Not stated"}
 why-so-much: {kk: "Есебі: {0}.", ru: "Расчёт: {0}.", en: "Calculation: {0}."}
+stopped-tag: {kk: "Көмек тоқтатылды", ru: "Помощь прекращена", en: "Benefit stopped"}
+benefit-end: {kk: "Көмек мерзімінің аяқталуы", ru: "Окончание срока помощи", en: "The end of your benefit"}
+how-to-complain: {kk: "Қалай шағымдануға болады", ru: "Как обжаловать", en: "How to complain"}
 why-not-more: {kk: "Неге бұдан көп емес: {0}.", ru: "Почему не больше: {0}.", en: "Why not more: {0}."}
 for-months: {kk: "Кезеңі: {0}", ru: "За {0}", en: "For {0}"}
 to-each: {kk: "Әр адамға: {0}", ru: "Каждому: {0}", en: "Per person: {0}"}

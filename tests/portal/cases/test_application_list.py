@@ -39,3 +39,20 @@ def test_list_tells_of_a_revocation_and_its_debt() -> None:
     }
     text = template.render(say=say, found=[LISTED | revoked])
     assert ("Grant cancelled" in text, "To be repaid: 500" in text, "Concluded" in text) == (True, True, False)
+
+
+@pytest.mark.parametrize(
+    ("benefit", "expected"),
+    [
+        ({}, "A payment is awaited"),
+        ({"paid_at": "2026-03-02T10:00:00+05:00"}, "Sent to the bank: 2 March"),
+        ({"paid_at": "2026-02-02T10:00:00+05:00", "arrears": "5.00"}, "A payment is awaited"),
+        ({"stopped": "Moved away"}, "Benefit stopped"),
+    ],
+)
+def test_list_tells_what_became_of_a_benefit(benefit: dict[str, str], expected: str) -> None:
+    say = PageFormatter("en", "2026-03-05T15:00:00+05:00", {name: texts["en"] for name, texts in TRANSLATIONS.items()})
+    template = TEMPLATES.from_string('{% import "parts.html" as parts %}{{ parts.applications(say, found, got) }}')
+    row = LISTED | {"next_step": {"turn": "office", "action": "pay", "title": "A payment is awaited"}}
+    text = template.render(say=say, found=[row], got=[{"application": "1", **benefit}])
+    assert expected in " ".join(text.split())
