@@ -232,6 +232,7 @@ class GrantStopped(BenefitEvent):
     `ground` is the code of the legal reason for stopping, as defined in the procedure. `owed` is the overpaid amount.
     `entered_at` is before `happened_at` if the stop comes into force because another was undone. Earlier releases lack it,
     and also `stop`, the decision's id. A stop that comes into force again keeps its id.
+    They also lack `arose`, the day of the ground, and `entered_by`, the account that entered the stop.
     """
 
     ground: SensitiveText
@@ -240,6 +241,8 @@ class GrantStopped(BenefitEvent):
     explains_complaint: ExplainsComplaint = False
     entered_at: Instant | None = None
     stop: Annotated[UUID | None, Sensitive(None)] = None
+    arose: Annotated[date | None, Sensitive(None)] = None
+    entered_by: UUID | None = None
 
 
 class MoneyReturned(BenefitEvent):

@@ -47,12 +47,14 @@ class ObligationReviewed(ObligationEvent):
 
     `repay` is the total that the act's formula asks back. An accepted report has it if that much had been returned.
     A breach that goes beyond the formula has none. `due` is the deadline for a returned report.
+    `to_return` is the sum with which the recipient can close a breach without a demand.
     """
 
     outcome: ReviewOutcome
     reason: Personal | None = None
     repay: Annotated[str | None, Sensitive(None)] = None
     due: Instant | None = None
+    to_return: Annotated[str | None, Sensitive(None)] = None
 
 
 class ObligationExtended(ObligationEvent):

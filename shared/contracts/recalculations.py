@@ -68,6 +68,8 @@ class ReductionIntended(CaseFact, SensitiveModel):
     - `follows_cancellation`: the decision had been cancelled, but its successor ended without replacing the benefit.
     - `added_debt`: by how much the reduction would raise the debt, going by the payments so far. Null if it would not,
       and in the events of earlier releases.
+    - `paper_form`: the announcement is rendered anew each time, so it keeps its form. Form 2 names the act, says whether
+      the debt would be withheld, and has a shorter annex.
     """
 
     since: Annotated[date | None, Sensitive(None)] = None
@@ -80,3 +82,4 @@ class ReductionIntended(CaseFact, SensitiveModel):
     reduce_from: Instant
     follows_cancellation: bool = Field(default=False, exclude_if=lambda follows: not follows)
     added_debt: Annotated[str | None, Sensitive(None)] = None
+    paper_form: int = 1

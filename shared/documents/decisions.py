@@ -7,10 +7,13 @@ from shared.case.case import Case
 from shared.case.disputes.refusal_grounds import find_refusal_ground
 from shared.case.disputes.remedies import (
     Refusal,
+    cite_act,
     describe_how_to_complain_in_document,
     describe_remedies_against_refusal,
 )
 from shared.case.money.benefit_texts import describe_benefit
+from shared.case.money.duties import list_recipient_duties
+from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
@@ -57,6 +60,7 @@ def build_grant_decision_document(
     reasons: str | None,
     gives: Giving | None,
     in_kind: str | None,
+    calculation: Calculation | None,
     official: str | None,
     at: datetime,
     specimen: bool,
@@ -77,6 +81,8 @@ def build_grant_decision_document(
         ],
         "gives": describe_benefit(case.procedure, gives) if gives else None,
         "in_kind": in_kind,
+        "legal_basis": cite_act(case),
+        "duties": list_recipient_duties(case, calculation),
         "remedies": describe_how_to_complain_in_document(case, at, at) or None,
         "list": _build_beneficiary_list_template_values(case, gives) if gives and gives.people else None,
     }

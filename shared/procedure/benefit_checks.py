@@ -3,9 +3,9 @@
 An official must decide on them. Every reference amount (such as the MCI) and every date that they use must be known.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
-from shared.procedure.benefits import LIFE_EVENT_DATE_FIELD
+from shared.procedure.benefits import LIFE_EVENT_DATE_FIELD, Duty
 from shared.procedure.checks import RegulationFault, find_duplicate_codes, iter_time_limit_start_points
 from shared.procedure.figures import load_reference_amounts
 from shared.procedure.format import Procedure
@@ -48,6 +48,17 @@ def check_benefit_definitions(procedure: Procedure) -> Iterator[RegulationFault]
         yield RegulationFault(("gives", "what"), message)
     yield from find_duplicate_codes([benefit.code for benefit in procedure.gives.what], "gives", "what")
     yield from find_duplicate_codes([stop.code for stop in procedure.gives.stops], "gives", "stops")
+    yield from _check_conditions_of_duties(procedure, procedure.gives.duties)
+
+
+def _check_conditions_of_duties(procedure: Procedure, duties: Sequence[Duty]) -> Iterator[RegulationFault]:
+    known = [field.code for field in procedure.form.fields if field.type == "yes-no"]
+    for i, duty in enumerate(duties):
+        if duty.only_if and duty.only_if not in known:
+            message = translate_message(
+                "{name} is not a yes-no field; available: {known}", name=duty.only_if, known=known
+            )
+            yield RegulationFault(("gives", "duties", i, "only_if"), message)
 
 
 def _check_household_income_test(procedure: Procedure) -> Iterator[RegulationFault]:

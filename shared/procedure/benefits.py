@@ -183,6 +183,16 @@ class Recovery(RuleWithLegalSource):
     withheld: bool = False
 
 
+class Duty(RuleWithLegalSource):
+    """Something that a recipient has to do without a report. `title` is a sentence that addresses the recipient.
+
+    With `only_if`, it applies only if that `yes-no` field is answered with yes.
+    """
+
+    title: TrilingualName
+    only_if: str | None = None
+
+
 @published_as("Gives")
 class BenefitRules(RegulationModel):
     """The benefits of a procedure and the rules for granting them.
@@ -193,6 +203,7 @@ class BenefitRules(RegulationModel):
     - `stops`: the grounds for ending payments or a right early.
     - `recovery`: the paragraph which says that overpayments must be repaid. They must be repaid without it too.
     - `carry_out`: the time limit for the payment, in place of the general law's.
+    - `duties`: what the decision and its notice tell the recipient to do.
     """
 
     what: tuple[BenefitDefinition, ...] = Field(min_length=1)
@@ -202,6 +213,7 @@ class BenefitRules(RegulationModel):
     stops: tuple[Stop, ...] = ()
     recovery: Recovery | None = None
     carry_out: PaymentTimeLimit | None = None
+    duties: tuple[Duty, ...] = ()
 
     def find_benefit(self, code: str | None) -> BenefitDefinition | None:
         return next((benefit for benefit in self.what if benefit.code == code), None)

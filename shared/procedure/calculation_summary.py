@@ -62,6 +62,13 @@ def describe_ground(procedure: Procedure, code: str, language: Language) -> str:
     return f"{title} ({format_paragraph_reference(ground.paragraph, language)})" if ground.paragraph else title
 
 
+def describe_figures_of_ground(procedure: Procedure, calculation: Calculation, code: str, language: Language) -> str:
+    """Return the comparison by which a ground holds. It is empty if the calculation did not find this ground."""
+    lines = [line for line in calculation.lines if (line.kind, line.code, line.value) == ("ground", code, "{true}")]
+    only_ground = calculation.model_copy(update={"lines": lines, "figures": (), "omitted_lines": 0})
+    return "; ".join(line.working for line in render_explanation(procedure, only_ground, language))
+
+
 def describe_holding_grounds(calculator: Calculator, language: Language) -> dict[str, str]:
     """Return the titles of the grounds of refusal that the answers make true, by code."""
     results = check_grounds(calculator)

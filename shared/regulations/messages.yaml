@@ -3,14 +3,15 @@
 # grammatical case ending. A sentence is left out if the case has no value for it. Text that people typed
 # (reasons) comes last, because it may not end with a full stop.
 # A message with an `sms` text is also sent by SMS, in at most 134 characters. It may use only the case's {number}, the
-# applicant's deadline {due} and the office's {phone}. `message-posted` gets an SMS only if it is an expert's question.
+# applicant's deadline {due}, the first day to apply again {since} and the office's {phone}. `message-posted` gets an SMS only
+# if it is an expert's question.
 registered:
-  values: [number, "receipt:instant", "due:instant"]
+  values: [number, "receipt:instant", "due:instant", "decide_by:instant"]
   title: {kk: Өтініш тіркелді, ru: Заявление зарегистрировано, en: The application is registered}
   text:
-    kk: "Құжаттарыңызды қабылдадық ({receipt:instant}). Өтінішіңіздің нөмірі – {number}. Жауап берудің соңғы мерзімі – {due:instant}."
-    ru: "Мы приняли ваши документы {receipt:instant}. Номер вашего заявления – {number}. Ответим не позднее {due:instant}."
-    en: "We received your documents on {receipt:instant}. Your application number is {number}. Our answer is due by {due:instant}."
+    kk: "Құжаттарыңызды қабылдадық ({receipt:instant}). Өтінішіңіздің нөмірі – {number}. Жауап берудің соңғы мерзімі – {due:instant}. Мерзім ұзартылмаса, шешім қабылдаудың соңғы мерзімі – {decide_by:instant}."
+    ru: "Мы приняли ваши документы {receipt:instant}. Номер вашего заявления – {number}. Ответим не позднее {due:instant}. Если срок не будет продлён, решение примем не позднее {decide_by:instant}."
+    en: "We received your documents on {receipt:instant}. Your application number is {number}. Our answer is due by {due:instant}. Unless the time limit is extended, the decision is due by {decide_by:instant}."
 registered-anew:
   values: [number, earlier, "applied:day", least, "due:instant"]
   title: {kk: Өтінішіңіз қайта қаралады, ru: Ваше заявление рассмотрят заново, en: Your application will be considered again}
@@ -177,12 +178,12 @@ revocation-intended:
     en: "We believe that the documents of application {number} were knowingly false, and intend to cancel the grant. You would then have to repay what was paid. As of today, that is at most {debt} tenge. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
   sms: *hearing-sms
 reduction-intended:
-  values: [number, sum, debt, "until:instant", reasons]
+  values: [number, sum, debt, "until:instant", reasons, withheld]
   title: {kk: "Көмегіңіз азаюы мүмкін. Қарсылық білдіре аласыз", ru: "Помощь могут уменьшить. Вы можете возразить", en: "We intend to reduce your benefit. You may object"}
   text:
-    kk: "Біз № {number} өтініш бойынша көмекті қайта есептеуді жоспарлап отырмыз. Төлемдер мынадай болады: {sum}. Онда төленген ақшадан {debt} теңгені қайтару қажет болады. Шешімге дейін көмектің мөлшері өзгермейді. Көмек азайтылса, артық төленгенді қайтару қажет болады. Бұл түпкілікті шешім емес. Кабинетте не мекемеде қарсылық білдіру мерзімі: {until:instant}. Себептері: {reasons}"
-    ru: "Мы намерены пересчитать помощь по заявлению № {number}. Выплаты станут такими: {sum}. Тогда из уже выплаченного придётся вернуть {debt} тенге. До решения размер помощи не меняется. Если помощь уменьшат, лишнее придётся вернуть. Это не окончательное решение. Возразить в кабинете или в учреждении можно до этого срока: {until:instant}. Причины: {reasons}"
-    en: "We intend to recalculate the benefit under application {number}. The payments would be: {sum}. You would have to repay {debt} tenge of what was already paid. The sums do not change until the decision. If the benefit is reduced, you must repay the excess. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
+    kk: "Біз № {number} өтініш бойынша көмекті қайта есептеуді жоспарлап отырмыз. Төлемдер мынадай болады: {sum}. Онда төленген ақшадан {debt} теңгені қайтару қажет болады. Шешімге дейін көмектің мөлшері өзгермейді. Көмек азайтылса, артық төленгенді қайтару қажет болады. Өзіңіз қайтармасаңыз, осы көмектің келесі төлемдері болса, олардан {withheld} теңгеге дейін ұсталады. Бұл түпкілікті шешім емес. Кабинетте не мекемеде қарсылық білдіру мерзімі: {until:instant}. Себептері: {reasons}"
+    ru: "Мы намерены пересчитать помощь по заявлению № {number}. Выплаты станут такими: {sum}. Тогда из уже выплаченного придётся вернуть {debt} тенге. До решения размер помощи не меняется. Если помощь уменьшат, лишнее придётся вернуть. Невозвращённое (до {withheld} тенге) удержат из следующих выплат этой помощи, если они будут. Это не окончательное решение. Возразить в кабинете или в учреждении можно до этого срока: {until:instant}. Причины: {reasons}"
+    en: "We intend to recalculate the benefit under application {number}. The payments would be: {sum}. You would have to repay {debt} tenge of what was already paid. The sums do not change until the decision. If the benefit is reduced, you must repay the excess. Unless you repay it, up to {withheld} tenge will be withheld from the next payments of this benefit, if there are any. This is not the final decision. You may object until {until:instant}, in your cabinet or at the counter. Reasons: {reasons}"
   sms: *hearing-sms
 reduction-dropped:
   title: {kk: "Көмегіңіз азаймайды", ru: "Помощь не уменьшится", en: "Your benefit is not reduced"}
@@ -263,12 +264,12 @@ report-returned:
     en: "Obligation: {obligation}. Please correct the report and hand it in again. The deadline is {due:instant}. Reason: {reason}"
   sms: *report-sms
 report-breached:
-  values: [obligation, reason]
+  values: [obligation, reason, sum]
   title: {kk: "Есеп бойынша бұзушылық анықталды", ru: "По отчёту выявлено нарушение", en: "The report shows a breach"}
   text:
-    kk: "Міндеттеме: {obligation}. Бұл әлі талап емес. Талап қойылатын болса, алдымен сізді тыңдаймыз. Себебі: {reason}"
-    ru: "Обязательство: {obligation}. Это ещё не требование. Если до него дойдёт, вас сначала заслушают. Причина: {reason}"
-    en: "Obligation: {obligation}. This is not a demand. If one follows, you will be heard first. Reason: {reason}"
+    kk: "Міндеттеме: {obligation}. Бұл әлі талап емес. Талап қойылатын болса, алдымен сізді тыңдаймыз. Өзіңіз {sum} теңгені қайтарсаңыз, тексеру талапсыз аяқталады. Себебі: {reason}"
+    ru: "Обязательство: {obligation}. Это ещё не требование. Если до него дойдёт, вас сначала заслушают. Если вы сами вернёте {sum} тенге, проверка завершится без требования. Причина: {reason}"
+    en: "Obligation: {obligation}. This is not a demand. If one follows, you will be heard first. If you return {sum} tenge yourself, the review ends without a demand. Reason: {reason}"
 report-excused:
   values: [obligation, reason]
   title: {kk: "Тексеру талапсыз жабылды", ru: "Проверка закрыта без требования", en: "The review is closed without a demand"}
@@ -385,41 +386,41 @@ determine-granted:
     en: "It was decided to provide the public service to you. Your points: {points}, place: {place}. Sum granted: {awarded} tenge (requested: {requested} tenge). Benefit: {what}, amount: {sum}. For the months: {months}. Calculation: {reckoning}. Why not more: {limit}. In goods: {goods}. You were granted: {what}, last day: {last}. You can apply for it again from: {renew}. Decided by: {body}. Number of the application: {number}. Explanation: {reasons}"
   sms: *decision-sms
 determine-refused:
-  values: [number, body, ground, reasons, protocol, "protocol_day:day"]
+  values: [number, body, ground, reasons, protocol, "protocol_day:day", figures]
   title: {kk: Бас тарту туралы дәлелді жауап, ru: Мотивированный ответ об отказе, en: Refusal with its reasons}
   text:
-    kk: "Сізге мемлекеттік қызмет көрсетуден бас тартылды. Өтініш нөмірі: {number}. Негізі: {ground}. Себептері: {reasons}"
-    ru: "Вам отказано в оказании государственной услуги. Номер заявления: {number}. Основание: {ground}. Причины: {reasons}"
-    en: "You were refused the public service. Number of the application: {number}. Ground: {ground}. Reasons: {reasons}"
+    kk: "Сізге мемлекеттік қызмет көрсетуден бас тартылды. Өтініш нөмірі: {number}. Негізі: {ground}. Есебі: {figures}. Себептері: {reasons}"
+    ru: "Вам отказано в оказании государственной услуги. Номер заявления: {number}. Основание: {ground}. Расчёт: {figures}. Причины: {reasons}"
+    en: "You were refused the public service. Number of the application: {number}. Ground: {ground}. Calculation: {figures}. Reasons: {reasons}"
   sms: *decision-sms
 payment-made:
-  values: [sum, account]
+  values: [sum, account, months]
   title: {kk: Ақша банкке жіберілді, ru: Деньги отправлены в банк, en: The money was sent to the bank}
   text:
-    kk: "Банкке {sum} теңге жібердік. Шоттың соңғы таңбалары – {account}. Ақша түспесе немесе шот сіздікі болмаса, мекемеге хабарласыңыз."
-    ru: "Мы отправили в банк {sum} тенге. Номер счёта оканчивается на {account}. Если деньги не поступят или счёт не ваш, обратитесь в учреждение."
-    en: "We sent {sum} tenge to the bank. The account ends in {account}. If the money does not arrive or the account is not yours, contact the department."
+    kk: "Банкке {sum} теңге жібердік. Төлем кезеңі: {months}. Шоттың соңғы таңбалары – {account}. Ақша түспесе немесе шот сіздікі болмаса, мекемеге хабарласыңыз."
+    ru: "Мы отправили в банк {sum} тенге. Это выплата за {months}. Номер счёта оканчивается на {account}. Если деньги не поступят или счёт не ваш, обратитесь в учреждение."
+    en: "We sent {sum} tenge to the bank. It is the payment for {months}. The account ends in {account}. If the money does not arrive or the account is not yours, contact the department."
 payment-in-cash:
-  values: [sum]
+  values: [sum, months]
   title: {kk: Ақша қолма-қол беруге жіберілді, ru: Деньги направлены на выдачу наличными, en: The money was released for payment in cash}
   text:
-    kk: "Сізге {sum} теңге беріледі. Оны қайдан және қашан алуға болатынын мекемеден біліңіз."
-    ru: "Вам выдадут {sum} тенге. Где и когда их получить, узнайте в учреждении."
-    en: "You will be given {sum} tenge. Ask the department where and when to collect it."
+    kk: "Сізге {sum} теңге беріледі. Төлем кезеңі: {months}. Оны қайдан және қашан алуға болатынын мекемеден біліңіз."
+    ru: "Вам выдадут {sum} тенге. Это выплата за {months}. Где и когда их получить, узнайте в учреждении."
+    en: "You will be given {sum} tenge. It is the payment for {months}. Ask the department where and when to collect it."
 payment-recorded:
-  values: [sum]
+  values: [sum, months]
   title: {kk: Мекеме төлемді жібергенін белгіледі, ru: Учреждение отметило отправку выплаты, en: The department recorded that it sent a payment}
   text:
-    kk: "Мекеменің жазбасы бойынша сізге {sum} теңге жіберілді. Ақшаны алмасаңыз, мекемеге хабарласыңыз."
-    ru: "По записи учреждения, вам отправлено {sum} тенге. Если вы не получите деньги, обратитесь в учреждение."
-    en: "By its record, {sum} tenge was sent to you. If you do not receive it, contact the department."
+    kk: "Мекеменің жазбасы бойынша сізге {sum} теңге жіберілді. Төлем кезеңі: {months}. Ақшаны алмасаңыз, мекемеге хабарласыңыз."
+    ru: "По записи учреждения, вам отправлено {sum} тенге. Это выплата за {months}. Если вы не получите деньги, обратитесь в учреждение."
+    en: "By its record, {sum} tenge was sent to you. It is the payment for {months}. If you do not receive it, contact the department."
 payment-confirmed:
-  values: [sum, "day:day"]
+  values: [sum, "day:day", months]
   title: {kk: Ақша төленді, ru: Деньги выплачены, en: The money was paid}
   text:
-    kk: "Қазынашылық сізге {sum} теңге төленгенін растады (төлем күні: {day:day}). Ақшаны алмасаңыз, мекемеге хабарласыңыз."
-    ru: "Казначейство подтвердило, что {day:day} вам выплачено {sum} тенге. Если вы не получили деньги, обратитесь в учреждение."
-    en: "The treasury confirmed that {sum} tenge was paid to you on {day:day}. If you did not receive it, contact the department."
+    kk: "Қазынашылық сізге {sum} теңге төленгенін растады (төлем күні: {day:day}). Төлем кезеңі: {months}. Ақшаны алмасаңыз, мекемеге хабарласыңыз."
+    ru: "Казначейство подтвердило, что {day:day} вам выплачено {sum} тенге. Это выплата за {months}. Если вы не получили деньги, обратитесь в учреждение."
+    en: "The treasury confirmed that {sum} tenge was paid to you on {day:day}. It is the payment for {months}. If you did not receive it, contact the department."
 grant-payment-returned:
   values: [sum]
   title: {kk: Банк грант сомасын қайтарды, ru: Банк вернул сумму гранта, en: The bank returned the grant}
@@ -483,9 +484,9 @@ benefit-ends:
     ru: "Последний день помощи по заявлению {number}: {day:day}. Сама она не продлевается. Если помощь ещё нужна, подайте новое заявление со свежими документами. Первый день для его подачи: {since:day}."
     en: "The last day of the benefit under application {number} is {day:day}. It is not renewed automatically. If you still need it, file a new application with current documents, from {since:day}."
   sms:
-    kk: "{number}: көмек мерзімі аяқталып келеді. Ол әлі қажет болса, жаңа өтініш беріңіз. Тел. {phone}"
-    ru: "{number}: срок помощи заканчивается. Если она ещё нужна, подайте новое заявление. Тел. {phone}"
-    en: "{number}: your benefit ends soon. If you still need it, file a new application. Tel. {phone}"
+    kk: "{number}: көмек мерзімі аяқталып келеді. Жаңа өтініш беруге болатын алғашқы күн: {since}. Тел. {phone}"
+    ru: "{number}: срок помощи заканчивается. Новое заявление можно подать с {since}. Тел. {phone}"
+    en: "{number}: your benefit ends soon. You can file a new application from {since}. Tel. {phone}"
 account-changed:
   values: [account]
   title: {kk: Төлем үшін шот жазылды, ru: Записан счёт для выплат, en: An account was recorded for your payments}
@@ -550,12 +551,12 @@ benefit-indexed:
     ru: "Показатель, взятый для расчёта, уточнён. Теперь выплаты такие: {sum}. Излишне выплачено и подлежит возврату: {owed} тенге. Невозвращённое (до {withheld} тенге) удержат из следующих выплат этой помощи, если они будут."
     en: "A figure that the calculation used has been updated. The payments are now: {sum}. Overpaid, to be repaid: {owed} tenge. Unless you repay it, up to {withheld} tenge will be withheld from the next payments of this benefit, if there are any."
 grant-stopped:
-  values: [ground, months, owed]
+  values: [ground, months, owed, "arose:day", withheld]
   title: {kk: Төлем тоқтатылды, ru: Выплаты прекращены, en: The payments have stopped}
   text:
-    kk: "Негізі: {ground}. Тоқтатылған айлардың ішінде төленгендері: {months}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге."
-    ru: "Основание: {ground}. Из прекращённых месяцев оплачены: {months}. Излишне выплачено и подлежит возврату: {owed} тенге."
-    en: "Reason: {ground}. Of the stopped months, these were paid: {months}. Overpaid, to be repaid: {owed} tenge."
+    kk: "Негізі: {ground}. Ол туындаған күн: {arose:day}. Тоқтатылған айлардың ішінде төленгендері: {months}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге. Өзіңіз қайтармасаңыз, осы көмек қайта тағайындалғанда оның төлемдерінен {withheld} теңгеге дейін ұсталады."
+    ru: "Основание: {ground}. День, когда оно возникло: {arose:day}. Из прекращённых месяцев оплачены: {months}. Излишне выплачено и подлежит возврату: {owed} тенге. Невозвращённое (до {withheld} тенге) удержат из выплат, если эту помощь назначат снова."
+    en: "Reason: {ground}. It arose on {arose:day}. Of the stopped months, these were paid: {months}. Overpaid, to be repaid: {owed} tenge. Unless you repay it, up to {withheld} tenge will be withheld if this benefit is granted again."
   sms: *decision-sms
 right-stopped:
   values: [ground, "since:day"]

@@ -167,6 +167,7 @@ nobody computes the income; add a step of kind compute-income: {kk: "табыс�
 "only a contract or an applicant's own benefit can have obligations": {kk: "міндеттеме тек шартта немесе өтініш берушінің өз көмегінде болады", ru: "обязательства бывают только у договора или у помощи самому заявителю"}
 "{name} is already the code of a step; give the obligation its own": {kk: "{name} – қадамның коды; міндеттемеге бөлек код беріңіз", ru: "{name} – уже код шага; дайте обязательству свой"}
 "{name} is not a ground in gives.stops without for_good; available: {known}": {kk: "{name} – gives.stops ішіндегі for_good белгісі жоқ негіз емес; бары: {known}", ru: "{name} – не основание из gives.stops без for_good; есть: {known}"}
+"{name} is not a yes-no field; available: {known}": {kk: "{name} – yes-no түріндегі өріс емес; бары: {known}", ru: "{name} – не поле типа yes-no; есть: {known}"}
 "{name} is known only after the grant, so only an obligation can read it": {kk: "{name} тағайындаудан кейін ғана белгілі болады, сондықтан оны тек міндеттеме оқи алады", ru: "{name} известно лишь после назначения, поэтому доступно только обязательству"}
 "the date of an obligation cannot depend on the figure {name}": {kk: "міндеттеменің күні {name} көрсеткішіне тәуелді бола алмайды", ru: "дата обязательства не может зависеть от показателя {name}"}
 "write a sum in tenge above zero that does not exceed `asks`": {kk: "нөлден үлкен және `asks` шегінен аспайтын соманы теңгемен жазыңыз", ru: "впишите сумму в тенге больше нуля и не выше `asks`"}

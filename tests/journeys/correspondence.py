@@ -1,7 +1,7 @@
 """Collects what an example case's applicant is sent: papers, letters to hand over, e-mails and SMS."""
 
 from collections.abc import AsyncIterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from functools import partial
 from typing import Any, NamedTuple
@@ -13,14 +13,15 @@ from reglament.client.papers import SERVICES
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import ScriptedCaseAction
 from services.notification.cabinet.messages import build_applicant_messages
-from services.notification.delivery.papers import find_paper_url
+from services.notification.cabinet.turns import find_turn_of_notice
+from services.notification.delivery.papers import build_letter, find_paper_url
 from services.notification.mail.deliver import send_pending_mail
 from services.notification.mail.notices import compose_email_to_applicant
 from services.notification.mail.pending import PendingMail
 from services.notification.mail.projections import build_pending_mail_rows
 from services.notification.settings import MailSettings
 from services.notification.sms.texts import compose_sms_text
-from services.notification.tracking.notices import list_notices
+from services.notification.tracking.notices import Notice, list_notices
 from shared.case.case import Case
 from shared.case.projections import load_projection_context
 from shared.kernel.node import ServiceNode
@@ -104,6 +105,9 @@ class Correspondence:
             with self.monkeypatch.context() as patch:
                 patch.setattr("services.notification.mail.notices.load_applicant_contact", load_contact)
                 patch.setattr("services.notification.sms.texts.load_applicant_contact", load_contact)
+                patch.setattr(
+                    "services.notification.mail.notices.get_public_base_url", lambda: "https://office.example"
+                )
                 mail = await compose_email_to_applicant(
                     work, MailSettings(host="localhost"), case.subject, UUID(message["id"])
                 )
@@ -128,3 +132,12 @@ class Correspondence:
             if href.endswith("/letter") and ("letter", href) not in self.sent:
                 _, pdf = await clerk.file(href)
                 self.sent["letter", href] = Sent("letter", notice.message["template"], extract_typst_text(pdf))
+                self._read_undelivered_letter(case, notice)
+
+    def _read_undelivered_letter(self, case: Case, notice: Notice) -> None:
+        """The driver's applicant has a cabinet, so this builds the letter as if nothing had delivered it."""
+        if (turn := find_turn_of_notice(case, notice.id)) and turn.due:
+            text = build_letter(case, replace(notice, delivery=None), specimen=False).values["text"]
+            self.sent["hand-over", str(notice.id)] = Sent(
+                "hand-over", notice.message["template"], "\n".join(text.values())
+            )

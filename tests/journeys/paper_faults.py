@@ -5,11 +5,15 @@ from collections.abc import Iterable
 from typing import Literal, NamedTuple
 
 CLAIM_PATTERN = re.compile(
-    r"Вы должны вернуть|Осталось вернуть|Долг: |[Пп]одлежит возврату:? \d|вам предъявляется|нужно вернуть \d"
+    r"Вы должны вернуть|Осталось вернуть|Долг: |[Пп]одлежит возврату:? \d|вам предъявляется|нужно вернуть \d|сами вернёте \d"
 )
 BARE_COMPARISON_PATTERN = re.compile(r"[×÷+−] [\d ,…]+ = [\d ,…]+; [\d ,…]+ [<>≤≥] \d")
 ANNEX_OF_A_GROUND_PATTERN = re.compile("есть основание для отказа|условия помощи не выполнены|отступает от расчёта")
 REPEATED_TIME_PATTERN = re.compile(r"(\d+ \w+ \d{4} г\., \d\d:\d\d).*Последний срок: \1", re.DOTALL)
+ACT_PATTERN = re.compile("принято по акту|Правовое основание|установлено законом")
+IDLE_ANNEX_LINE_PATTERN = re.compile(r"Основание[^:]*: не применяется|\(член\w* семьи [^)]*;[^)]*\): нет")
+DECISIONS = ("decision", "refusal", "preliminary-decision", "recalculation", "demand")
+NOTICES_OF_THE_DECISION = ("determine-granted", "result-decision", "told")
 
 
 class Sent(NamedTuple):
@@ -80,6 +84,23 @@ def continues_the_typed_reasons(sent: Sent) -> bool:
     return sent.way == "message" and bool(re.search("Причины: .*Если вы не согласны с решением", sent.text))
 
 
+def names_no_act(sent: Sent) -> bool:
+    is_letter_of_stop = sent.way in ("letter", "hand-over") and sent.kind.endswith("-stopped")
+    return (sent.kind in DECISIONS or is_letter_of_stop) and not ACT_PATTERN.search(sent.text)
+
+
+def lists_what_does_not_apply(sent: Sent) -> bool:
+    return bool(IDLE_ANNEX_LINE_PATTERN.search(sent.text))
+
+
+def links_the_decision_from_other_news(sent: Sent) -> bool:
+    return sent.kind not in NOTICES_OF_THE_DECISION and "\nрешение: https://" in sent.text
+
+
+def promises_money_to_a_debtor(sent: Sent) -> bool:
+    return bool(CLAIM_PATTERN.search(sent.text) and re.search("доплатят|будет доплачена", sent.text))
+
+
 def list_faults(everything: Iterable[Sent], *, is_filed_on_paper: bool, has_total_limit: bool) -> list[str]:
     checks = [
         calls_its_act_assumed,
@@ -92,6 +113,10 @@ def list_faults(everything: Iterable[Sent], *, is_filed_on_paper: bool, has_tota
         gives_points_in_one_language,
         names_a_clerk_who_took_nothing,
         repeats_itself,
+        names_no_act,
+        lists_what_does_not_apply,
+        links_the_decision_from_other_news,
+        promises_money_to_a_debtor,
         continues_the_typed_reasons,
         *([may_expire_before_its_hand_over] if is_filed_on_paper else []),
         *([gives_no_day_for_the_answer] if has_total_limit else []),

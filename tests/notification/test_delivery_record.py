@@ -8,6 +8,7 @@ from datetime import date
 import pytest
 
 from services.notification.cabinet.state import build_application_state
+from services.notification.cabinet.stop_letter import build_stop_letter
 from services.notification.delivery.channels import calculate_end_of_wait, list_channels_worth_waiting_for
 from services.notification.delivery.papers import build_letter
 from services.notification.tracking.notices import list_undelivered_notices
@@ -170,7 +171,9 @@ def test_time_to_complain_about_a_stop_runs_from_its_delivery():
     story = CaseOfToday().bring_to_decision().grant()
     stopped = stop(story, is_death=False)
     [notice] = list_undelivered_notices(story.case)
-    assert "11 марта 2026" in build_letter(story.case, notice, specimen=False).values["given"][-1]["ru"]
+    assert (
+        "11 марта 2026" in build_stop_letter(story.case, notice.message, None, specimen=False).values["given"][-1]["ru"]
+    )
     assert list_contestable_decisions(story.case, from_delivery=True)[0].complain_by is None
     record(story, stopped, "post 18")
     assert list_contestable_decisions(story.case, from_delivery=True)[0].complain_by == local_time("2026-06-18 18:30")
@@ -184,7 +187,7 @@ def test_stop_names_the_overpaid_months():
     story.add(PaymentSentBack(happened_at=march("10 16:00"), month=months[-1], sum="100.00", owed="0.00"))
     story.add(GrantStopped(happened_at=march("11 10:00"), ground="", since=months[1], owed="200.00"))
     [notice] = list_undelivered_notices(story.case)[-1:]
-    text = build_letter(story.case, notice, specimen=False).values["text"]["ru"]
+    text = build_stop_letter(story.case, notice.message, None, specimen=False).values["text"]["ru"]
     assert "оплачены: апрель 2026 – май 2026. Излишне выплачено и подлежит возврату: 200 тенге." in text
 
 

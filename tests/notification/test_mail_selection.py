@@ -3,6 +3,7 @@
 from uuid import uuid4
 
 from services.notification import main
+from services.notification.delivery.channels import list_channels_worth_waiting_for
 from services.notification.mail.selection import PROGRESS_TEMPLATES
 from services.notification.tracking.notices import KIND_BY_TEMPLATE, list_notices
 from shared.identity.roles import Role
@@ -38,3 +39,4 @@ async def test_invitation_to_sign_follows_the_decision_once_for_all_drafts(harne
     assert await list_new_subjects() == []
     *_, latest = list_notices(await story.load_case("notification"))
     assert (latest.kind, latest.delivery.way) == ("invitation-to-sign", "email")
+    assert "email" not in list_channels_worth_waiting_for(await story.load_case("notification"), latest)

@@ -129,6 +129,7 @@ LABEL_BY_FIELD = {
     "quorum": "quorum",
     "range": "allowed values",
     "readings": "reading",
+    "duties": "the recipient's duties",
     "recovery": "recovery of overpayments",
     "recused_count_for_quorum": "recused members count for the quorum",
     "refusal_grounds": "ground for refusal",

@@ -13,7 +13,13 @@ from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.cabinet.turns import list_applicant_turns
 from shared.case.case import Case
 from shared.case.disputes.complaint_period import find_contestable_decision
-from shared.case.disputes.remedies import describe_how_to_complain, describe_remedies_against_refusal, find_refusal
+from shared.case.disputes.remedies import (
+    cite_act,
+    describe_how_to_complain,
+    describe_how_to_complain_in_document,
+    describe_remedies_against_refusal,
+    find_refusal,
+)
 from shared.case.events import CaseEvent, CaseEventSet
 from shared.case.money.benefit_texts import TextByLanguage
 from shared.contracts.common import StartsClock, StopsClock
@@ -73,6 +79,8 @@ def build_notice_document(
     at = next(event.at for event in case.events.values() if str(event.id) == event_id)
     # The letter's heading has the number, and a refusal prints each answer below its objection.
     params = {name: value for name, value in notice_message["params"].items() if name not in ("number", "answers")}
+    if not signature:  # An unsigned letter is not stored, and issued ones have no figures.
+        params.pop("figures", None)
     outcome = _find_outcome_announced_to_applicant(case.events[UUID(event_id)])
     as_sent = case if signature else _rewind_to_notice(case, case.events[UUID(event_id)])
     if as_sent and outcome == "granted":
@@ -87,6 +95,7 @@ def build_notice_document(
             if signature
             else {}
         ),
+        **({"legal_basis": cite_act(case)} if signature and outcome == "granted" else {}),
         "given": [params[name] for name in ("sum", "months") if name in params],
     }
     document = PdfDocument("notice", case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
@@ -152,6 +161,16 @@ def describe_how_to_complain_or_reapply(case: Case, event_id: UUID) -> dict[str,
     if decision and getattr(event.body, "explains_complaint", True):
         texts |= describe_how_to_complain(case, decision._replace(told_at=event.at))
     return texts or None
+
+
+def split_off_complaint_note(case: Case, message: dict[str, Any]) -> tuple[dict[str, Any], dict[str, TextByLanguage]]:
+    """Return the message without its paragraph on complaints, and the texts on remedies, which can name the higher body."""
+    event_id = UUID(message["id"])
+    params = dict(message["params"])
+    if params.pop("complaint_note", None) is None:
+        return message, describe_how_to_complain_or_reapply(case, event_id) or {}
+    decided_at = case.events[event_id].body.happened_at
+    return {**message, "params": params}, describe_how_to_complain_in_document(case, decided_at, decided_at)
 
 
 def _find_outcome_announced_to_applicant(event: CaseEvent) -> str | None:

@@ -18,6 +18,7 @@ from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.disputes.revocation import RevocationHearing, find_standing_revocation
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.money.demands import find_first_stopped_day
+from shared.case.money.payment_status import withholds_debts
 from shared.contracts.common import CaseFact
 from shared.contracts.demands import DemandIntended
 from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived, RefusalIntended
@@ -155,10 +156,13 @@ def select_hearing_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
                 "reasons": body.reasons.text,
             }
         case ReductionIntended():
+            debt = format_money(body.added_debt) if body.added_debt else None
+            is_withheld = debt and body.gives and body.gives.payments and withholds_debts(case, body.gives)
             return "reduction-intended", {
                 "number": case.registered.number,
                 "sum": describe_benefit(case.procedure, body.gives)["sum"] if body.gives else None,
-                **({"debt": format_money(body.added_debt)} if body.added_debt else {}),
+                **({"debt": debt} if debt else {}),
+                **({"withheld": debt} if is_withheld else {}),
                 "until": case.format_local_time(body.object_until),
                 "reasons": body.reasons.text,
             }

@@ -27,8 +27,10 @@ from services.notification.cabinet.titles import get_action_title, get_benefit_s
 from shared.case.annulment import is_annulment_pending_or_done, is_event_about_annulment
 from shared.case.case import Case
 from shared.case.deadlines.applicant_turns import StartedApplicantStep, iter_started_applicant_document_steps
+from shared.case.deadlines.first_decision_day import find_decision_deadline_at_registration
 from shared.case.delivery.requests import derive_request_id
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
+from shared.case.disputes.stops import find_stop_for_death
 from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.money.fee import is_unpaid_fee_reported_after_admission
@@ -194,10 +196,12 @@ def _select_message_template(case: Case, event: CaseEvent, body: CaseFact) -> tu
         case AnyRegistered(takeover=Takeover()) | ContractTakenOver():
             return None
         case AnyRegistered():
+            decide_by = find_decision_deadline_at_registration(case)
             return "registered", {
                 "number": body.number,
                 "receipt": case.format_local_time(body.moments.get("receipt", body.happened_at)),
                 **({"due": case.format_local_time(body.total_due)} if body.total_due else {}),
+                **({"decide_by": case.format_local_time(decide_by)} if decide_by else {}),
             }
         case RegistrationCorrected():
             return _build_registration_correction_message(case, event)
@@ -446,8 +450,18 @@ def _build_benefit_stopped_message(case: Case, body: GrantStopped) -> tuple[str,
     note = build_how_to_complain_params(case, body)
     if determined and determined.gives and determined.gives.last:
         return "right-stopped", {**ground, "since": body.since.isoformat(), **note}
-    owed = build_amount_owed_params(case, body.owed)
-    return "grant-stopped", {**ground, **(_build_overpaid_months_params(case, body) if owed else {}), **owed, **note}
+    arose = {"arose": body.arose.isoformat()} if body.arose else {}
+    debt = dict(build_amount_owed_params(case, body.owed))
+    if debt:
+        debt |= _build_overpaid_months_params(case, body)
+        if (
+            determined
+            and determined.gives
+            and withholds_debts(case, determined.gives)
+            and not find_stop_for_death(case)
+        ):
+            debt["withheld"] = debt["owed"]
+    return "grant-stopped", {**ground, **arose, **debt, **note}
 
 
 def _build_overpaid_months_params(case: Case, stop: GrantStopped) -> MessageTemplateParams:

@@ -8,6 +8,7 @@ from shared.case.case import Case
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.money.benefit_texts import describe_benefit
+from shared.case.money.duties import list_recipient_duties
 from shared.contracts.commission import (
     ApplicationDecided,
     ApplicationDetermined,
@@ -19,6 +20,7 @@ from shared.contracts.intake import (
     ApplicationRefused,
 )
 from shared.contracts.recalculations import BenefitRecalculated
+from shared.procedure.calculation_summary import describe_figures_of_ground
 from shared.texts.amounts import format_money
 from shared.texts.languages import LANGUAGES
 from shared.texts.standard_reasons import translate_standard_reasons
@@ -43,6 +45,7 @@ def build_decision_params(case: Case, notice: CaseFact) -> dict[str, Any]:
         params |= describe_benefit(case.procedure, determined.gives) if determined.gives else {}
         params |= {"goods": determined.in_kind.text} if determined.in_kind else {}
         params |= describe_coming_benefit(case, determined, notice.happened_at)
+        params |= _build_calculation_params(case, determined)
     if drawn := _find_latest_effective_case_event(case, ProtocolDrawn):
         params["protocol"] = drawn.number
     if decided := _find_latest_effective_case_event(case, ApplicationDecided):
@@ -64,6 +67,19 @@ def build_decision_params(case: Case, notice: CaseFact) -> dict[str, Any]:
     if standard := translate_standard_reasons(params.get("reasons")):
         params["reasons"] = standard
     return params | {"ground": None, "what": None, "sum": None} if case.is_erased else params
+
+
+def _build_calculation_params(case: Case, decision: ApplicationDetermined) -> dict[str, Any]:
+    """Return a grant's `duties`, or the `figures` of a refusal that rests on the calculation."""
+    if decision.gives:
+        duties = list_recipient_duties(case, decision.calculation)
+        return {"duties": {one: " ".join(duty[one] for duty in duties) for one in LANGUAGES}} if duties else {}
+    if not (decision.calculation and decision.ground):
+        return {}
+    figures = {
+        one: describe_figures_of_ground(case.procedure, decision.calculation, decision.ground, one) for one in LANGUAGES
+    }
+    return {"figures": figures} if all(figures.values()) else {}
 
 
 def _build_objection_answers_params(case: Case) -> dict[str, Any]:

@@ -55,7 +55,8 @@ def _describe_review_event(case: Case, body: ObligationEvent) -> SelectedMessage
             return "report-extended", {"day": body.until.isoformat(), "reason": body.reason.text}
         case ObligationReviewed():
             due = {"due": case.format_local_time(body.due)} if body.due else {}
-            return f"report-{body.outcome}", {"reason": body.reason.text, **due} if body.reason else {}
+            to_return = {"sum": format_money(body.to_return)} if body.to_return else {}
+            return f"report-{body.outcome}", {"reason": body.reason.text, **due, **to_return} if body.reason else {}
         case ObligationReported(to_return=str(amount)):
             return "return-asked", {"sum": format_money(amount)}
         case ObligationReported(is_by_official=True):

@@ -1,6 +1,7 @@
 """Selects the messages that tell the applicant about a payment, a returned payment or changed payment details."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from datetime import date
 from decimal import Decimal
 from typing import Any
 
@@ -18,13 +19,17 @@ from shared.contracts.notification import BenefitEndAnnounced
 from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld
 from shared.contracts.payment_orders import ContractBalanceChanged, ContractPaymentReturned, PaymentConfirmed
 from shared.texts.amounts import format_money
+from shared.texts.languages import LANGUAGES
+from shared.texts.texts import format_months
+
+TEMPLATES_THAT_CLAIM_THEIR_SUM = ("grant-owed", "repayment-demanded", "return-asked", "report-breached")
 
 
 def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str, Any]] | None:
     """Return the template and parameters of the applicant's message about a payment event, or None for any other event."""
     match body:
         case PaymentMade(to=to):
-            params = {"sum": format_money_for_message(body.sum)}
+            params = {"sum": format_money_for_message(body.sum), **_name_paid_months(case, body.months)}
             if is_granted_in_kind(case) and not to:
                 return "goods-handed-over", params
             if to and to.iban:
@@ -40,6 +45,7 @@ def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
             return "grant-paid" if body.is_recorded_by_official else "payment-confirmed", {
                 "sum": format_money_for_message(body.sum),
                 "day": body.on.isoformat(),
+                **_name_paid_months(case, body.months),
             }
         case ContractPaymentReturned(is_due=True):
             return "grant-payment-returned", {"sum": format_money_for_message(body.sum)}
@@ -53,6 +59,14 @@ def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
             days = {"day": end.last_day.isoformat(), "since": end.apply_from.isoformat()}
             return "benefit-ends", {"number": case.registered.number, **days}
     return None
+
+
+def _name_paid_months(case: Case, months: Sequence[date]) -> dict[str, Any]:
+    """Name them only under an act that pays monthly, because a quarter's payment lists just its first month."""
+    benefits = case.procedure.gives.what if case.procedure.gives else ()
+    if not months or {benefit.every for benefit in benefits if benefit.every} != {"month"}:
+        return {}
+    return {"months": {language: format_months(sorted(months), language) for language in LANGUAGES}}
 
 
 def _select_contract_balance_message(case: Case, body: ContractBalanceChanged) -> tuple[str, Mapping[str, Any]] | None:
@@ -82,7 +96,8 @@ def _select_contract_balance_message(case: Case, body: ContractBalanceChanged) -
 
 
 def claims_money(message: Mapping[str, Any]) -> bool:
-    return "owed" in message["params"] or message["template"] in ("grant-owed", "repayment-demanded", "return-asked")
+    params = message["params"]
+    return "owed" in params or ("sum" in params and message["template"] in TEMPLATES_THAT_CLAIM_THEIR_SUM)
 
 
 def format_money_for_message(amount: str) -> str | None:

@@ -198,7 +198,7 @@ APPLICATION_STATE_PROJECTION = Projection(
     load_projection_context,
     build_application_read_model_row,
     person_column="person",
-    fold_version=29,
+    fold_version=30,
     inputs_version=get_calendar_and_display_names_version,
 )
 

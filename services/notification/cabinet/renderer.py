@@ -15,7 +15,7 @@ from shared.texts.texts import get_display_name_for_code
 
 MISSING_PARAMETER_TEXT = "–"
 """Shown in a message title in place of a template parameter that the case's events do not provide."""
-APPENDED_PARAGRAPHS = ("complaint_note", "answers", "coming_money", "next_step")
+APPENDED_PARAGRAPHS = ("complaint_note", "answers", "coming_money", "duties", "next_step")
 """The parameters that follow a message's text as paragraphs, even if the regulation has its own text."""
 SENTENCE_BREAK_PATTERN = re.compile("(?<=[.!?}]) (?=[A-ZА-ЯЁӘІҢҒҮҰҚӨҺ])")
 """Matches the space between two sentences of a message."""

@@ -8,6 +8,7 @@ from pydantic import AwareDatetime
 from pydantic_core import from_json
 
 from services.notification.cabinet.payment_messages import claims_money
+from services.notification.cabinet.stop_letter import load_stop_letter
 from services.notification.delivery import projections
 from services.notification.delivery.papers import build_letter
 from services.notification.delivery.queries import describe_deliveries, describe_task
@@ -83,6 +84,10 @@ async def download_notice_letter(request: Request, application: UUID, notice: UU
     if (found := find_notice(case, notice)) is None:
         raise NotFound
     await log_data_access(request, caller, [application])
+    if found.kind == "stop":
+        return await serve_pdf(
+            request, await load_stop_letter(work, case, found.message, is_demo_installation(request)), None
+        )
     letter = build_letter(case, found, is_demo_installation(request))
     if claims_money(found.message):
         letter = await add_how_to_repay(work, case, letter)

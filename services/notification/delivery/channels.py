@@ -7,6 +7,7 @@ from uuid import UUID
 from services.notification.deadline.rules import load_reminder_rules
 from services.notification.mail.deliver import NO_ADDRESS_FAILURE_REASON
 from services.notification.mail.domain import DeliveryChannel
+from services.notification.mail.selection import is_emailed
 from services.notification.sms.selection import is_excluded_from_sms
 from services.notification.sms.texts import has_sms_text
 from services.notification.tracking.notices import Notice
@@ -45,8 +46,8 @@ def list_channels_worth_waiting_for(case: Case, notice: Notice) -> list[Delivery
         return []
     outcomes = find_channel_outcomes(case, notice.id)
     has_sms = has_sms_text(notice.message["template"]) and not is_excluded_from_sms(case, notice.message)
-    channels: list[DeliveryChannel] = ["email", "sms"] if has_sms else ["email"]
-    return [channel for channel in channels if outcomes.get(channel, "accepted") == "accepted"]
+    is_used: dict[DeliveryChannel, bool] = {"email": is_emailed(case, notice.message), "sms": has_sms}
+    return [channel for channel in is_used if is_used[channel] and outcomes.get(channel, "accepted") == "accepted"]
 
 
 def calculate_end_of_wait(case: Case, notice: Notice) -> datetime:

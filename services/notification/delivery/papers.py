@@ -14,7 +14,6 @@ from shared.case.disputes.complaint_period import find_decision_event
 from shared.case.disputes.complaints import list_complaints
 from shared.case.money.demands import build_demand_paper_path
 from shared.case.money.recalculations import list_signed_recalculations
-from shared.contracts.commission import GrantStopped
 from shared.contracts.conversation import MessagePosted
 from shared.contracts.intake import ApplicationRefused
 from shared.contracts.notification import ApplicantNotified
@@ -73,17 +72,9 @@ def build_letter(case: Case, notice: Notice, specimen: bool) -> PdfDocument:
         }
         message = omit_what_turn_repeats(message)
         message["params"]["next_step"] = step
-    values = build_letter_values(case, message, notice.trigger.at) | {"given": _list_headlines(case, notice)}
+    service = get_display_names(case.edition).short.text_by_language
+    values = build_letter_values(case, message, notice.trigger.at) | {"given": [service]}
     return PdfDocument("notice", case.edition, case.calendar.to_local_date(notice.trigger.at), values, specimen)
-
-
-def _list_headlines(case: Case, notice: Notice) -> list[dict[str, str]]:
-    """Say what the cabinet shows around a message: the service, and the day from which a benefit is stopped."""
-    lines = [get_display_names(case.edition).short.text_by_language]
-    if isinstance(stopped := notice.trigger.body, GrantStopped):
-        text = load_display_names("notices")["stopped-since"]
-        lines.append({language: text.render(language, {"day": stopped.since}) for language in LANGUAGES})
-    return lines
 
 
 def _spell_out_question(case: Case, notice: Notice) -> dict[str, Any]:

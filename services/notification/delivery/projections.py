@@ -99,7 +99,7 @@ UNDELIVERED_NOTICES_PROJECTION = Projection(
     load_projection_context,
     build_undelivered_rows,
     person_column="person",
-    fold_version=3,
+    fold_version=4,
     inputs_version=get_all_calendar_data_versions,
     ignores=is_pay_list_confirmation,
 )

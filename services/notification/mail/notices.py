@@ -7,7 +7,7 @@ from functools import partial
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from services.notification.cabinet.documents import describe_how_to_complain_or_reapply
+from services.notification.cabinet.documents import split_off_complaint_note
 from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.next_step import describe_turn, omit_what_turn_repeats
 from services.notification.cabinet.payment_messages import claims_money
@@ -23,19 +23,16 @@ from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
 from shared.case.case import Case
 from shared.case.disputes.complaint_period import is_notice_of_decision
-from shared.case.disputes.hearing import find_latest_hearing
-from shared.case.disputes.revocation import find_standing_revocation
-from shared.case.events import get_event_time_sort_key
+from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.case.loading import load_case
-from shared.case.money.demands import list_standing_demands
 from shared.case.people.offices import load_office_details
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.intake import ApplicationRefused, PasswordCodeGiven
 from shared.contracts.offices import OfficeDetailsSet
 from shared.contracts.payment_details import PaymentDetailsChanged
+from shared.contracts.personal import Personal
 from shared.contracts.result import ResultIssued
 from shared.contracts.result_mail import ResultCopyOrdered
-from shared.contracts.revocations import GrantRevoked
 from shared.documents.complaint_notes import load_and_add_appeal_authority_to_texts
 from shared.documents.issuing import build_pdf_file_name
 from shared.documents.repayment import describe_how_to_repay
@@ -86,9 +83,8 @@ async def compose_email_to_applicant(
     content = next((m for m in build_applicant_messages(case) if m["id"] == str(message)), None)
     if not address or content is None:
         return None
-    remedies = await load_and_add_appeal_authority_to_texts(
-        work, case.edition, describe_how_to_complain_or_reapply(case, message) or {}
-    )
+    content, remedies = split_off_complaint_note(case, content)
+    remedies = await load_and_add_appeal_authority_to_texts(work, case.edition, remedies)
     turns = [
         turn
         for turn in list_applicant_turns(case)
@@ -102,7 +98,7 @@ async def compose_email_to_applicant(
         *(describe_turn(case, turn, language) for turn in turns[:1]),
         *([(await describe_how_to_repay(work, case))[language]] if claims_money(content) else []),
         *(text[language] for text in remedies.values()),
-        *_build_document_links_paragraph(case, language),
+        *_build_document_links_paragraph(_collect_codes_of_message(case, event), language),
         build_email_footer(case, await load_office_details(work, case.registered.provider), language),
     ]
     return compose_email(settings, message, address, rendered["title"], "\n\n".join(paragraphs) + "\n", language)
@@ -126,7 +122,7 @@ async def _compose_result_email(
     params = {"number": number, "megabytes": MAX_MAILED_RESULT_MEGABYTES}
     paragraphs = [
         texts["attached" if files else "too-large"].render(language, params),
-        *_build_document_links_paragraph(case, language),
+        *_build_document_links_paragraph(_collect_codes_of_result(case), language),
         build_email_footer(case, await load_office_details(work, case.registered.provider), language),
     ]
     title = texts["title"].render(language, params)
@@ -146,27 +142,32 @@ def build_email_footer(case: Case, office: OfficeDetailsSet | None, language: La
     return "\n".join([*lines, case.registered.number, *_build_case_link_lines(case)])
 
 
-def _build_document_links_paragraph(case: Case, language: Language) -> list[str]:
-    """Return a paragraph with links to the applicant's documents. The links work without logging in."""
-    codes: dict[str, str | None] = {}
+def _collect_codes_of_message(case: Case, event: CaseEvent | None) -> dict[str, Personal]:
+    """Return the codes of the documents that a message is about. An earlier decision may have been changed since."""
+    if event is None:
+        return {}
+    return _collect_codes_of_result(case) if is_notice_of_decision(event) else getattr(event.body, "codes", {})
+
+
+def _collect_codes_of_result(case: Case) -> dict[str, Personal]:
+    codes: dict[str, Personal] = {}
     for event in sorted(case.events.values(), key=get_event_time_sort_key):
         if isinstance(event.body, ApplicationDetermined) and not (
             case.progress.ended and event in case.progress.effective_events
         ):
             continue  # This determination may still be replaced, or already was.
         if isinstance(event.body, ApplicationDetermined | ApplicationRefused | ContractSigned | ResultIssued):
-            codes |= {kind: code.text for kind, code in event.body.codes.items()}
-    if (hearing := find_latest_hearing(case)) and hearing.is_open:
-        codes |= {kind: code.text for kind, code in hearing.intent.codes.items()}
-    if (revocation := find_standing_revocation(case)) and isinstance(revocation.body, GrantRevoked):
-        codes |= {kind: code.text for kind, code in revocation.body.codes.items()}
-    for demand in list_standing_demands(case):
-        codes |= {kind: code.text for kind, code in demand.decision.codes.items()}
+            codes |= event.body.codes
+    return codes
+
+
+def _build_document_links_paragraph(codes: dict[str, Personal], language: Language) -> list[str]:
+    """Return a paragraph with links to these documents. The links work without logging in."""
     base_url = get_public_base_url()
     links = [
-        f"{get_display_name_for_code('papers', kind, language)}: {base_url}/papers#{code}"
+        f"{get_display_name_for_code('papers', kind, language)}: {base_url}/papers#{code.text}"
         for kind, code in codes.items()
-        if base_url and code
+        if base_url and code.text
     ]
     return ["\n".join(links)] if links else []
 

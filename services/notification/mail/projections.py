@@ -46,7 +46,7 @@ def build_pending_mail_rows(subject: str, rows: list[EventRow], context: Project
 
 
 PENDING_MAIL_PROJECTION = Projection(
-    "mail", CREATE_TABLE_SQL, is_case_event, load_projection_context, build_pending_mail_rows, fold_version=6
+    "mail", CREATE_TABLE_SQL, is_case_event, load_projection_context, build_pending_mail_rows, fold_version=7
 )
 
 

@@ -25,14 +25,15 @@ PROGRESS_TEMPLATES = frozenset(
         "heard-again",
         "protocol-reopened",
         "contract-signed",
-        "report-breached",
+        "objection-received",
+        "withdrawal-asked",
         "action-escalated",
         "outcome-escalated",
         "escalation-withdrawn",
         "escalation-moved",
     }
 )
-"""These tell of the office's own work. They ask nothing of the applicant and start no time limit."""
+"""These tell of the office's own work, or confirm a request whose answer is e-mailed. None starts a time limit."""
 
 
 def is_emailed(case: Case, message: dict[str, Any]) -> bool:

@@ -1,6 +1,6 @@
 """Writes the SMS about a cabinet message. Families share telephones, so it has no name, sum, reason or outcome."""
 
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 from zoneinfo import ZoneInfo
@@ -28,12 +28,19 @@ async def compose_sms_text(work: UnitOfWork, case: Case, message: dict[str, Any]
     contact = await load_applicant_contact(work, case, find_corrections_cutoff(case, UUID(message["id"])))
     office = await load_office_details(work, case.registered.provider)
     text = texts.text_by_language[contact.language]
-    return fill_sms_text(text, case.registered.number, _find_due(case, message), office.telephone if office else None)
+    since = date.fromisoformat(day) if (day := message["params"].get("since")) else None
+    phone = office.telephone if office else None
+    return fill_sms_text(text, case.registered.number, _find_due(case, message), since, phone)
 
 
-def fill_sms_text(text: str, number: str, due: datetime | None, phone: str | None) -> str:
+def fill_sms_text(text: str, number: str, due: datetime | None, since: date | None, phone: str | None) -> str:
     """Fill in the placeholders, and leave out each sentence that lacks a value."""
-    values = {"number": number, "due": due and f"{due:%d.%m.%Y %H:%M}", "phone": phone}
+    values = {
+        "number": number,
+        "due": due and f"{due:%d.%m.%Y %H:%M}",
+        "since": since and f"{since:%d.%m.%Y}",
+        "phone": phone,
+    }
     sentences = SENTENCE_BREAK_PATTERN.split(text)
     complete = (sentence for sentence in sentences if all(values[name] for name in parse_placeholders(sentence)))
     return " ".join(complete).format_map(values)

@@ -2,9 +2,9 @@
 account-notices: {kk: "Кабинеттегі өзгерістер", ru: "Изменения в кабинете", en: "Changes to your account"}
 all-account-notices: {kk: "Барлық өзгерістер", ru: "Все изменения", en: "All changes"}
 account-notices-how:
-  kk: Мұны сіз жасамаған және сұрамаған болсаңыз, ЭЦҚ-мен кіріп, жаңа құпиясөз таңдаңыз немесе мекеме басшысына хабарласыңыз.
-  ru: Если вы этого не делали и не просили, войдите с ЭЦП и выберите новый пароль или обратитесь к руководителю учреждения.
-  en: If you neither did this nor asked for it, log in with your EDS and choose a new password, or contact the head of the office.
+  kk: Мұны сіз жасамаған және сұрамаған болсаңыз, дереу мекеме басшысына хабарласыңыз. ЭЦҚ-ңыз болса, онымен кіріп, жаңа құпиясөз таңдаңыз.
+  ru: Если вы этого не делали и не просили, сразу обратитесь к руководителю учреждения. Если у вас есть ЭЦП, войдите с ней и выберите новый пароль.
+  en: If you neither did this nor asked for it, contact the head of the office at once. If you have an EDS, log in with it and choose a new password.
 other-office-missing: {kk: "Басқа мекемедегі өтінішіңіз көрінбей ме?", ru: "Не видно заявления из другого учреждения?", en: "Is an application at another office missing?"}
 password-limited-to:
   kk: "Құпиясөзіңіз кеңсенің кодымен таңдалған. Ол онымен берілген өтініштерді және мына мекемелердің істерін ғана ашады:"

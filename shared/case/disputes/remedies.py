@@ -132,13 +132,18 @@ def describe_legal_basis(case: Case, refusal: Refusal, *, is_preliminary: bool =
 
     It cites the paragraph of the refusal's ground. If there is none, it cites the paragraph of the refusing step.
     """
-    act = case.edition.act
     ground = find_refusal_ground(case.procedure, refusal.ground, case.calendar.to_local_date(refusal.at))
     if isinstance(ground, GeneralGroundForRefusal):
         return _format_remedy_text(
             "basis-in-general-law", source=_cite_legal_paragraph_in_all_languages(ground.paragraph)
         )
     paragraph = _get_paragraph_of_refusal_ground(case, refusal) or case.get_step_action(refusal.step).paragraph
+    return cite_act(case, paragraph, is_preliminary=is_preliminary)
+
+
+def cite_act(case: Case, paragraph: str | None = None, *, is_preliminary: bool = False) -> TextByLanguage:
+    """Return the sentence that names the act under which a decision is made."""
+    act = case.edition.act
     code = "preliminary-basis" if is_preliminary else "basis"
     return _format_remedy_text(
         code if paragraph else f"{code}-without-paragraph",

@@ -191,6 +191,21 @@
   }
 }
 
+// What happens to an overpayment that is not returned, if the act lets the office withhold it.
+#let withholding() = if said.at("is_withheld", default: false) {
+  block(both(
+    [Бұл соманы өзіңіз қайтармасаңыз, осы көмектің келесі төлемдері болса, ол солардан ұсталады.],
+    [Если вы не вернёте эту сумму сами, её удержат из следующих выплат этой помощи, если они будут.]))
+}
+
+// What the recipient of a benefit has to do.
+#let duties() = if said.at("duties", default: ()).len() > 0 {
+  caption([Сіздің міндеттеріңіз], [Ваши обязанности])
+  set text(size: 10pt)
+  set par(justify: false)
+  list(..said.duties.map(pair))
+}
+
 // Where to return money, if the document claims any.
 #let how-to-repay() = if "how_to_repay" in said {
   caption([Ақшаны қайда қайтару керек], [Куда вернуть деньги])
@@ -259,9 +274,10 @@
   }
 }
 
-// The end of a decision that one official signs: the remedies, the signer's line, and when and how it was signed in the system.
+// The end of a decision that one official signs: the act, the remedies, the signer's line, and when and how it was signed.
 // They stay together, so that no page holds a signature alone. A certificate's details need the table of `signatures`.
 #let closing() = block(breakable: false, width: 100%, {
+  if "legal_basis" in said { par(justify: false, text(size: 9.5pt, pair(said.legal_basis))) }
   remedies()
   signers(said.signers)
   if said.signed.len() == 1 and said.signed.first().at("proof", default: none) == none {

@@ -30,6 +30,7 @@
     (both([Қай айдан бастап], [С какого месяца]), pair(said.reduction.since)),
     (both([Төлемдер мынадай болады], [Выплаты станут такими]), pair(said.reduction.sum)),
     ..(if said.reduction.debt != none { ((both([Қайтаруға тура келеді, теңге], [Придётся вернуть, тенге]), said.reduction.debt),) }))
+  if said.reduction.debt != none { withholding() }
 } else if "demand" in said {
   demanded(said.demand)
 } else if "revocation" in said [

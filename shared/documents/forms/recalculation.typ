@@ -2,13 +2,19 @@
 #import "house.typ": *
 #show: paper.with("Қайта есептеу туралы шешім · Решение о перерасчёте № " + said.application, size: 10pt)
 
+#let outcome = if "owed" in said {
+  (kk: [Артық төленген сома қайтарылуға тиіс.], ru: [Излишне выплаченная сумма подлежит возврату.])
+} else {
+  (kk: [Сізге тиесілісінен аз төленген болса, айырмасы қосымша төленеді.], ru: [Если вам выплатили меньше положенного, разницу доплатят.])
+}
+
 #letterhead()
 #addressed()
 #titled([Көмекті қайта есептеу туралы шешім], [Решение о перерасчёте помощи])
 
-Сіздің #said.received.kk № #said.application #claim.your-kk бойынша тағайындалған көмек қайта есептелді. Жетпеген сома қосымша төленеді, артық төленгені қайтарылуға тиіс.
+Сіздің #said.received.kk № #said.application #claim.your-kk бойынша тағайындалған көмек қайта есептелді. #outcome.kk
 
-#ru[Помощь, назначенная по вашему заявлению № #said.application #said.received.ru, пересчитана. Недостающая сумма будет доплачена, а излишне выплаченная подлежит возврату.]
+#ru[Помощь, назначенная по вашему заявлению № #said.application #said.received.ru, пересчитана. #outcome.ru]
 
 #values(
   (both([Көмек түрі], [Вид помощи]), pair(said.gives.what)),
@@ -16,6 +22,7 @@
   ..(if "household" in said { ((both([Отбасының басқа мүшелері], [Другие члены семьи]), said.household.join(linebreak())),) }),
   (both([Мөлшері], [Размер]), pair(said.gives.sum)),
   ..(if "owed" in said { ((both([Қайтарылуға тиіс, теңге], [Подлежит возврату, тенге]), said.owed),) }))
+#if "owed" in said { withholding() }
 #how-to-repay()
 
 #caption([Себептері], [Причины])

@@ -153,6 +153,18 @@ refusal_grounds:
 gives:
   budget: {paragraph: "article §123.5"}
   recovery: {paragraph: "article §126.4", withheld: true}
+  duties:
+    - only_if: conditional
+      paragraph: "article §122.2"
+      title:
+        kk: "Көмек шартты: оны алу үшін әлеуметтік келісімшарт жасасу және оны орындау қажет"
+        ru: "Помощь обусловленная: чтобы её получать, нужно заключить и выполнять социальный контракт"
+        en: "The help is conditional: to receive it, you must conclude and fulfil a social contract"
+    - paragraph: "article §126.3"
+      title:
+        kk: "Отбасы құрамы, табысы немесе көмекке әсер ететін өзге де мән-жайлар өзгерсе, он жұмыс күні ішінде мансап орталығына, ал ауылдық жерде әкімге хабарлаңыз"
+        ru: "Если изменятся состав семьи, доход или другие обстоятельства, от которых зависит помощь, в течение десяти рабочих дней сообщите в карьерный центр, а в сельской местности – акиму"
+        en: "If your family, its income or anything else that affects the help changes, tell the career centre or, in a rural area, the akim within ten working days"
   stops:
     - {code: death, for_good: true, paragraph: "article §129.1)", own_month: {due: true, assumed: true}, title: {kk: "Өтініш беруші қайтыс болды", ru: "Заявитель умер", en: "The applicant has died"}}
     - {code: moved-away, paragraph: "article §129.2)", own_month: {due: true, assumed: true}, title: {kk: "Өтініш беруші ауданнан көшіп кетті", ru: "Заявитель выехал из района", en: "The applicant has left the district"}}

@@ -2,6 +2,6 @@
 title: {kk: Кабинетіңіздегі өзгеріс, ru: Изменение в вашем кабинете, en: A change to your account}
 official: {kk: "Қызметкер: {name}", ru: "Сотрудник: {name}", en: "Official: {name}"}
 if-not-you:
-  kk: Мұны сіз жасамаған және сұрамаған болсаңыз, ЭЦҚ-мен кіріп, жаңа құпиясөз таңдаңыз немесе мекеме басшысына хабарласыңыз.
-  ru: Если вы этого не делали и не просили, войдите с ЭЦП и выберите новый пароль или обратитесь к руководителю учреждения.
-  en: If you neither did this nor asked for it, log in with your EDS and choose a new password, or contact the head of the office.
+  kk: Мұны сіз жасамаған және сұрамаған болсаңыз, дереу мекеме басшысына хабарласыңыз. ЭЦҚ-ңыз болса, онымен кіріп, жаңа құпиясөз таңдаңыз.
+  ru: Если вы этого не делали и не просили, сразу обратитесь к руководителю учреждения. Если у вас есть ЭЦП, войдите с ней и выберите новый пароль.
+  en: If you neither did this nor asked for it, contact the head of the office at once. If you have an EDS, log in with it and choose a new password.

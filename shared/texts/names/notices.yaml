@@ -28,3 +28,4 @@ decided-early:
   ru: По записи о вручении срок заявителя ещё не истёк, когда его сочли истёкшим.
   en: By the record of the delivery, the applicant's time had not run when it was taken to be over.
 stopped-since: {kk: "Тоқтатылған күні: {day}", ru: "Прекращено с {day}", en: "Stopped from {day}"}
+stopped-by: {kk: Шешім қабылдаған лауазымды адам, ru: "Должностное лицо, принявшее решение", en: The official who decided}

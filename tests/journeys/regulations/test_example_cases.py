@@ -110,12 +110,31 @@ EMAILS_UNTIL_A_REPAID_DEMAND = [
     "contract-drawn",
     "grant-paid",
     "return-asked",
+    "report-breached",
     "demand-intended",
-    "objection-received",
     "repayment-demanded",
     "money-returned",
 ]
 """A timer may add the request for the report."""
+DUTY_TO_REPORT = "в течение десяти рабочих дней сообщите"
+SOCIAL_CONTRACT = "заключить и выполнять социальный контракт"
+PHRASES_BY_CASE = {
+    REPAID_DEMAND_CASE: [("message", "report-breached", "Если вы сами вернёте 600 000 тенге")],
+    ("social-code-2026/targeted-assistance", "granted"): [
+        ("message", "registered", "решение примем не позднее 3 марта 2026"),
+        ("paper", "receipt", "3 марта 2026"),
+        ("paper", "decision", DUTY_TO_REPORT),
+        ("paper", "decision", SOCIAL_CONTRACT),
+        ("paper", "notice", SOCIAL_CONTRACT),
+        ("paper", "notice", "224-VII"),
+        ("message", "determine-granted", DUTY_TO_REPORT),
+    ],
+    ("social-code-2026/targeted-assistance", "refused"): [
+        ("paper", "notice", "37 060"),
+        ("message", "determine-refused", "37 060"),
+    ],
+}
+"""What a paper or an e-mail must say, by the case's hand calculation and its act."""
 
 
 def list_runs() -> Iterator[Any]:
@@ -172,6 +191,9 @@ def check_correspondence(correspondence: Correspondence, case: tuple[str, str]) 
     driver, sent = correspondence.driver, correspondence.sent.values()
     is_filed_on_paper = driver.example_case.channel == "paper"
     assert list_faults(sent, is_filed_on_paper=is_filed_on_paper, has_total_limit=bool(driver.procedure.total)) == []
+    texts: dict[tuple[str, str], str] = {(one.way, one.kind): " ".join(one.text.split()) for one in sent}
+    for way, kind, phrase in PHRASES_BY_CASE.get(case, ()):
+        assert phrase in texts[way, kind]
     if case == REPAID_DEMAND_CASE:
         emails = correspondence.list_received_templates()
         assert len(emails) <= MAX_EMAILS_TO_A_WINNER

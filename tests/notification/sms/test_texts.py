@@ -32,15 +32,16 @@ def list_sent_templates(story: CaseOfToday) -> list[str]:
 @pytest.mark.parametrize("template", TEXTS)
 def test_longest_sms_fits_two_segments(template: str) -> None:
     for text in TEXTS[template].text_by_language.values():
-        filled = fill_sms_text(text, "ABCDEF/2026/000001", AT, "+" + "7" * 15)
+        filled = fill_sms_text(text, "ABCDEF/2026/000001", AT, AT.date(), "+" + "7" * 15)
         assert len(filled.encode("utf-16-be")) <= TWO_SEGMENTS_BYTES, filled
 
 
 @pytest.mark.parametrize("template", TEXTS)
-def test_sms_has_only_the_number_the_deadline_and_the_phone(template: str) -> None:
+def test_sms_has_only_the_number_one_day_and_the_phone(template: str) -> None:
     has_deadline = {"due:instant", "until:instant"} & set(load_built_in_messages()[template].values)
+    days = ["since"] if template == "benefit-ends" else ["due"] if has_deadline else []
     for text in TEXTS[template].text_by_language.values():
-        assert parse_placeholders(text) == (["number", "due", "phone"] if has_deadline else ["number", "phone"])
+        assert parse_placeholders(text) == ["number", *days, "phone"]
 
 
 def test_grant_reads_like_a_refusal() -> None:

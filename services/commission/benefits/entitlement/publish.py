@@ -185,7 +185,14 @@ def _translate_change(event: DomainEvent, entitlement: Entitlement, now: datetim
             entry = entitlement.stop_entries[stop]
             owed = entitlement.payment_status.owed
             return GrantStopped(
-                happened_at=at, ground=stop.ground, since=stop.since, owed=owed, entered_at=entry.at, stop=entry.id
+                happened_at=at,
+                ground=stop.ground,
+                since=stop.since,
+                owed=owed,
+                entered_at=entry.at,
+                stop=entry.id,
+                arose=stop.arose,
+                entered_by=entry.by,
             )
         case Entitlement.BenefitResumed(at=at):
             return GrantResumed(happened_at=at)

@@ -125,7 +125,9 @@ async def build_printable_decision(work: UnitOfWork, case: Case, specimen: bool)
     reasons = latest.reasons.text if latest.reasons else None
     if latest.ground is None:
         goods = latest.in_kind.text if latest.in_kind else None
-        document = build_grant_decision_document(case, reasons, latest.gives, goods, official, at, specimen)
+        document = build_grant_decision_document(
+            case, reasons, latest.gives, goods, latest.calculation, official, at, specimen
+        )
         return add_calculation(document, case.procedure, latest.calculation, latest.departure)
     document = build_refusal_document(
         case, handlers.OFFICIAL_DECISION_STEP_KIND, latest.ground, reasons, official, at, specimen

@@ -112,7 +112,7 @@ async def grant_application(
     if departure:
         await queue_departure(work, acting, case, gives)
     document = build_grant_decision_document(
-        case, command.reasons, gives, command.in_kind, official, at, issuer.specimens
+        case, command.reasons, gives, command.in_kind, calculation, official, at, issuer.specimens
     )
     document = add_objection_answers_to_refusal(document, case, answers)
     document = add_calculation(document, case.procedure, calculation, departure)

@@ -8,8 +8,9 @@ from fastapi import Request
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
 from shared.case.case import Case
-from shared.case.disputes.remedies import describe_how_to_complain_in_document
+from shared.case.disputes.remedies import cite_act, describe_how_to_complain_in_document
 from shared.case.money.benefit_texts import describe_benefit
+from shared.case.money.payment_status import withholds_debts
 from shared.case.money.recalculations import list_signed_recalculations
 from shared.case.people.officials import load_official_name
 from shared.contracts.recalculations import BenefitRecalculated
@@ -75,6 +76,8 @@ def _build_document(case: Case, change: BenefitRecalculated, official: str | Non
         **({"household": members} if members else {}),
         "gives": describe_benefit(case.procedure, change.gives.model_copy(update={"paid_before": None})),
         **({"owed": format_money(change.owed_in_all)} if change.owed_in_all and Decimal(change.owed_in_all) else {}),
+        "is_withheld": bool(change.gives.payments) and withholds_debts(case, change.gives),
+        "legal_basis": cite_act(case),
         "remedies": describe_how_to_complain_in_document(case, at, at) or None,
     }
     office = case.get_step_office(case.get_current_step(OFFICIAL_DECISION_STEP_KIND))

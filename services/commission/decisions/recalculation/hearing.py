@@ -114,4 +114,5 @@ def _build_announcement(
         reduce_from=periods.refuse_from,
         follows_cancellation=find_decision_cancelled_event(case) is not None,
         added_debt=f"{added_debt:.2f}" if added_debt else None,
+        paper_form=2,
     )

@@ -11,6 +11,7 @@ from services.intake.cases.application.receipt import OneTimeCodeOnReceipt
 from services.intake.cases.application.registration import APPLICATION_FORM_DOCUMENT_CODE, StoredFormAnswers
 from services.intake.cases.application.submission import PAPER_CHANNEL, PORTAL_CHANNEL
 from shared.case.case import Case
+from shared.case.deadlines.first_decision_day import find_decision_deadline_at_registration
 from shared.case.deadlines.total_deadline import get_overall_case_deadline
 from shared.contracts.intake import Document
 from shared.documents.rendering import PdfDocument
@@ -158,7 +159,7 @@ def _build_document_table_row(case: Case, document: Document) -> dict[str, Any]:
 
 
 def _build_receipt_deadline_rows(case: Case) -> list[dict[str, Any]]:
-    """Return the receipt's rows for the registration deadline and the deadline of the whole service."""
+    """Return the receipt's rows for the deadlines of the registration and of the whole service or the decision."""
     registered, total = case.registered, case.procedure.total
     deadlines: list[tuple[Any, datetime | None, str | None]] = []
     if registered.step:
@@ -171,6 +172,9 @@ def _build_receipt_deadline_rows(case: Case) -> list[dict[str, Any]]:
         )
     if total and registered.total_due:  # A receipt that was issued without this row keeps its text.
         deadlines.append((None, get_overall_case_deadline(case)[0], total.paragraph))
+    if decide_by := find_decision_deadline_at_registration(case):
+        action = case.get_step_action(case.get_steps_of_kind("determine")[0].code)
+        deadlines.append((to_bilingual_text(action.title), decide_by, action.paragraph))
     return [
         {"what": title, "due": format_datetime_in_case_time_zone(case, due), "paragraph": _cite(case, paragraph)}
         for title, due, paragraph in deadlines

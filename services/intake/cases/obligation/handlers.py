@@ -75,9 +75,13 @@ async def _add_sum_to_return(
     repay = (await check_report_for_breach(work, replace(review, report=report))).repay
     if repay is None:
         return report
-    uncovered = repay - review.covered
-    to_return = f"{uncovered:.2f}" if await can_close_by_return(work, review, uncovered) else None
+    to_return = await _find_sum_to_return(work, review, repay)
     return report.model_copy(update={"repay": f"{repay:.2f}", "to_return": to_return})
+
+
+async def _find_sum_to_return(work: UnitOfWork, review: ObligationReview, repay: Decimal) -> str | None:
+    uncovered = repay - review.covered
+    return f"{uncovered:.2f}" if await can_close_by_return(work, review, uncovered) else None
 
 
 @router.command("/acceptance", "Accept the report", roles=[Role.EXECUTOR])
@@ -107,7 +111,8 @@ async def record_obligation_breach(
         raise refusals.ReportShowsNoBreach
     if found.is_made_good(finding.repay):
         raise refusals.NothingLeftToReturn
-    return _record_outcome(work, found, "breached", command.reason, finding.repay)
+    to_return = await _find_sum_to_return(work, found, finding.repay) if finding.repay else None
+    return _record_outcome(work, found, "breached", command.reason, finding.repay, to_return=to_return)
 
 
 @router.command("/return", "Return the report to the recipient", roles=[Role.EXECUTOR])
@@ -183,7 +188,13 @@ def _require_state(review: ObligationReview, *states: ReviewState) -> None:
 
 
 def _record_outcome(
-    work: UnitOfWork, review: ObligationReview, outcome: ReviewOutcome, reason: str | None, repay: Decimal | None = None
+    work: UnitOfWork,
+    review: ObligationReview,
+    outcome: ReviewOutcome,
+    reason: str | None,
+    repay: Decimal | None = None,
+    *,
+    to_return: str | None = None,
 ) -> str:
     case = review.case
     reviewed = ObligationReviewed(
@@ -194,6 +205,7 @@ def _record_outcome(
         reason=Personal(person=case.person, text=reason) if reason else None,
         repay=None if repay is None else f"{repay:.2f}",
         due=review.calculate_deadline(work.now) if outcome == "returned" else None,
+        to_return=to_return,
     )
     work.record_integration_event(case.subject, reviewed)
     return case.subject

@@ -1,11 +1,13 @@
 """The signed decision that makes a demand. It is stored as a PDF when the head makes it."""
 
+from decimal import Decimal
+
 from fastapi import Request
 
 from services.intake.disputes.revocation.demand_basis import add_demand_basis
 from services.intake.disputes.revocation.demand_terms import describe_demand
 from shared.case.case import Case
-from shared.case.disputes.remedies import describe_how_to_complain_in_document
+from shared.case.disputes.remedies import cite_act, describe_how_to_complain_in_document
 from shared.case.money.demands import DEMAND_DOCUMENT_KIND, Demand, list_demands
 from shared.case.obligations.periods import get_time_to_repay
 from shared.case.people.officials import load_official_name
@@ -32,7 +34,8 @@ async def issue_demand(
     """Sign and store the decision, and record the demand with the document's verification code."""
     document = _build_document(case, decision, await load_official_name(work, work.actor.account), issuer.specimens)
     document = add_demand_basis(document, case, basis, decision.sum)
-    document = await add_how_to_repay(work, case, document)
+    if Decimal(decision.sum) or basis.paid_months:
+        document = await add_how_to_repay(work, case, document)
     location = build_demand_location(case, len(list_demands(case)) + 1)
     stored = await issuer.store_and_sign_document(work, case, document, location, signature)
     codes = {DEMAND_DOCUMENT_KIND: stored.code}
@@ -61,6 +64,7 @@ def _build_document(case: Case, decision: RepaymentDemanded, head: str | None, s
         **describe_demand(case, intent, decision.sum, decision.reasons, head, at),
         "announced": format_date_in_case_time_zone(case, intent.happened_at),
         "repay_by": format_date_in_case_time_zone(case, decision.repay_by),
+        "legal_basis": cite_act(case),
         "remedies": describe_how_to_complain_in_document(case, at, at),
     }
     if case.registered.channel != "portal":

@@ -10,9 +10,11 @@ from services.intake.disputes.revocation.demand_terms import describe_demand
 from services.intake.disputes.revocation.refusals import AnnouncementDropped
 from shared.case.case import Case
 from shared.case.disputes.reduction import find_hearing_on_grant
+from shared.case.disputes.remedies import cite_act
 from shared.case.disputes.revocation import GRANT_ANNOUNCEMENT_KIND
 from shared.case.events import CaseEvent
 from shared.case.money.benefit_texts import describe_benefit
+from shared.case.money.payment_status import withholds_debts
 from shared.case.people.officials import load_official_name
 from shared.contracts.demands import DemandIntended
 from shared.contracts.recalculations import ReductionIntended
@@ -74,6 +76,7 @@ async def load_announcement_document(
     specimen = is_demo_installation(request)
     if isinstance(intent, DemandIntended):
         values = describe_demand(case, intent, intent.debt, intent.reasons, official, intent.happened_at) | common
+        values |= {"basis": cite_act(case, is_preliminary=True)} if intent.basis else {}
         document = PdfDocument(PRELIMINARY_DECISION_KIND, case.edition, day, values, specimen)
         return add_demand_basis(document, case, intent.basis, intent.debt) if intent.basis else document
     if isinstance(intent, RevocationIntended):
@@ -82,7 +85,7 @@ async def load_announcement_document(
     values = _describe_reduction(case, intent, official) | common
     office = case.get_step_office(case.get_current_step(REDUCING_STEP_KIND))
     document = PdfDocument(PRELIMINARY_DECISION_KIND, case.edition, day, values, specimen, office=office)
-    return add_calculation(document, case.procedure, intent.calculation)
+    return add_calculation(document, case.procedure, intent.calculation, is_complete=intent.paper_form == 1)
 
 
 def _describe_revocation(case: Case, intent: RevocationIntended, head: str | None) -> dict[str, Any]:
@@ -104,4 +107,7 @@ def _describe_reduction(case: Case, intent: ReductionIntended, official: str | N
         "debt": intent.added_debt and format_money(intent.added_debt),
     }
     values = build_decision_template_values(case, REDUCING_STEP_KIND, intent.reasons.text, official, intent.happened_at)
+    if intent.paper_form > 1:
+        values["basis"] = cite_act(case, is_preliminary=True)
+        values["is_withheld"] = bool(intent.gives.payments) and withholds_debts(case, intent.gives)
     return values | {"reduction": reduction}
