@@ -116,13 +116,14 @@ class TestApprovedCase:
         assert param_names == {
             code: {value.partition(":")[0] for value in BUILT_IN_MESSAGES[code].values} for code in param_names
         } | {
+            "registered": {"number", "receipt", "due"},  # no day for the decision: the whole case has a time limit
             "check-admitted": {
                 "number",
                 "body",
                 "protocol",
                 "protocol_day",
                 "reasons",
-            }  # no ground: nothing was refused
+            },  # no ground: nothing was refused
         }
 
     async def test_each_contradiction_is_shown_with_the_reading_in_use(

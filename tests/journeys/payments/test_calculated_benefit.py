@@ -6,8 +6,10 @@ from io import BytesIO
 import pytest
 from openpyxl import load_workbook
 
+from tests.documents.pdf_text import extract_typst_text
 from tests.journeys.erasure import open_path
 from tests.journeys.installation import Installation, Json
+from tests.journeys.paper_faults import Sent, list_faults
 from tests.journeys.successors import (
     COMMISSION,
     INTAKE,
@@ -56,6 +58,16 @@ async def test_child_turns_seven_from_filing_to_the_pay_list(installation: Insta
     text, _ = await read_document(chain, COMMISSION, "decision")
     assert all(amount in text for amount in ("17 668", "11 180", "28 848")), text
 
+    stop = {"ground": "moved-away", "since": "2026-02-20"}
+    await chain.send("executor", f"{COMMISSION}/entitlements/{chain.application}/stop", **stop)
+    stopped = list_step_messages(await get_state(chain))[-1]
+    applicant = await chain.driver.get_applicant_client()
+    *_, letter = await applicant.get(f"/api/cabinet/v1/applications/{chain.application}/papers")
+    assert stopped["id"] in letter["href"]
+    text = extract_typst_text((await applicant.file(letter["href"]))[1])
+    assert all(part in text for part in ("20 февраля 2026", "март 2026", "11 180", "статья 129")), text
+    assert list_faults([Sent("letter", "grant-stopped", text)], is_filed_on_paper=True, has_total_limit=False) == []
+
 
 @pytest.mark.exhaustive
 @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
@@ -98,6 +110,7 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     assert await draw_pay_list(chain, "2026-03-03") == ["37060.00"]
     text, shown = await read_document(chain, COMMISSION, "recalculation")
     assert all(part in text for part in ("Бала туды.", NEWBORN["name"], "48 240")), text
+    assert list_faults([Sent("paper", "recalculation", text)], is_filed_on_paper=True, has_total_limit=False) == []
     assert len(shown["signed"]) == 1
     review = await open_path(installation, head, f"/payments/{chain.driver.stage.provider_code}/review")
     assert all(part in review.text for part in ("Benefits raised by a recalculation", "Бала туды."))
@@ -113,6 +126,7 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     assert all(part in page.text for part in ("We intend to reduce", "would have to be repaid", "Open the preliminary"))
     text, _ = await read_document(chain, INTAKE, "grant-announcement")
     assert all(part in text for part in ("об уменьшении помощи", "Табыс өсті.", "38 240", "10 000")), text
+    assert all(part in text for part in ("224-VII", "её удержат")), text
     await send_as_applicant(chain, "hearing/objections", text="Келіспеймін.")
     replies = dict.fromkeys((await get_recalculation_form(chain))["replies"]["required"], "Анықтама бар.")
     assert await chain.send_refused("head", path, **richer) == "reduction-not-heard-yet"
