@@ -231,8 +231,9 @@ class GrantStopped(BenefitEvent):
 
     `ground` is the code of the legal reason for stopping, as defined in the procedure. `owed` is the overpaid amount.
     `entered_at` is before `happened_at` if the stop comes into force because another was undone. Earlier releases lack it,
-    and also `stop`, the decision's id. A stop that comes into force again keeps its id. With `spares_paid`, the stop ends
-    only what is unpaid, and the head can claim the rest after a hearing.
+    and also `stop`, the decision's id, `arose`, the day of the ground, and `entered_by`, the account that entered it. A stop
+    that comes into force again keeps its id. With `spares_paid`, the stop ends only what is unpaid, and the head can claim
+    the rest after a hearing.
     """
 
     ground: SensitiveText
@@ -242,6 +243,8 @@ class GrantStopped(BenefitEvent):
     entered_at: Instant | None = None
     stop: Annotated[UUID | None, Sensitive(None)] = None
     spares_paid: Annotated[bool, Sensitive(False)] = False
+    arose: Annotated[date | None, Sensitive(None)] = None
+    entered_by: UUID | None = None
 
 
 class MoneyReturned(BenefitEvent):

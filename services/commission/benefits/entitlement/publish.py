@@ -192,6 +192,8 @@ def _translate_change(event: DomainEvent, entitlement: Entitlement, now: datetim
                 entered_at=entry.at,
                 stop=entry.id,
                 spares_paid=entry.spares_paid,
+                arose=stop.arose,
+                entered_by=entry.by,
             )
         case Entitlement.BenefitResumed(at=at):
             return GrantResumed(happened_at=at)
