@@ -47,6 +47,7 @@ from shared.progress import track_progress
 SECRET_FILES = ("installation.json", "secret", "signing-key.pem")
 BACKUP_TIME_FILE = "taken.json"
 STAGING_FOLDER = "unfinished"
+TABLES_WITHOUT_BACKUP = ("sessions", "challenges", "failed_attempts", "spans", "snapshots")
 RECORD_BACKUP_SQL = "insert into backups(taken_at, is_encrypted) values($1, $2) on conflict do nothing"
 LOCK_EVENTS_SQL = f"{DISABLE_TIMEOUTS_SQL}; begin; lock table events in exclusive mode"
 BEGIN_SNAPSHOT_SQL = f"{DISABLE_TIMEOUTS_SQL}; begin isolation level repeatable read read only"
@@ -296,7 +297,7 @@ def _dump_database(
     exclusions = (
         "--exclude-schema=views",
         "--exclude-table=views_next.*",
-        *(f"--exclude-table-data={name}" for name in ("sessions", "challenges", "failed_attempts", "spans")),
+        *(f"--exclude-table-data={name}" for name in TABLES_WITHOUT_BACKUP),
     )
     command = ("pg_dump", get_database_name(name), "--format=custom", *exclusions, *options)
     if public_keys:

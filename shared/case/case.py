@@ -69,6 +69,9 @@ class Case:
     `registered` is the registration event, which holds the application's number and provider.
     """
 
+    lacks_settled_payments = False
+    """See `settled_payments.py`."""
+
     def __init__(
         self,
         service: str,
@@ -193,6 +196,10 @@ class Case:
         if isinstance(event, CaseFact):
             self.events[event_id] = CaseEvent(event_id, self.service, version, event.name(), event)
             self.calculated = CalculatedFromEvents()
+
+    def require_all_payments(self) -> None:
+        """Call this before adding up or listing a benefit's payments."""
+        assert not self.lacks_settled_payments, "the case was loaded without its settled payments"
 
     def copy(self) -> "Case":
         copy = object.__new__(Case)

@@ -9,6 +9,7 @@ from shared.case.case import get_case_data_owner
 from shared.case.loading import load_registrations, load_regulation_editions
 from shared.contracts.sensitive import DataOwner, SensitiveModel, get_blank_values
 from shared.contracts.topics import topic_of
+from shared.kernel.commands.stored_snapshots import delete_snapshots_of_person
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
 from shared.kernel.store.event_store import EventRow, EventStore
@@ -16,6 +17,7 @@ from shared.kernel.store.event_store import EventRow, EventStore
 
 async def when_a_person_is_erased_then_remove_their_documents(work: UnitOfWork, row: EventRow) -> None:
     await documents.delete_all_documents_of_person(work.store.pool, UUID(row.subject))
+    await delete_snapshots_of_person(work.store.pool, UUID(row.subject))
 
 
 async def build_redacted_events_of_erased_persons(work: UnitOfWork, rows: Iterable[EventRow]) -> dict[UUID, str]:

@@ -23,9 +23,9 @@ from shared.kernel.store.event_store import EventRow
 REMINDER_NAMES = frozenset(
     event.name() for event in (ActionDueSoon, ActionEscalated, EscalationWithdrawn, BenefitEndAnnounced)
 )
-DELIVERY_REPORT_NAMES = frozenset(
-    event.name()
-    for event in (NoticeShown, NoticeDelivered, NoticeNotDelivered, SmsAccepted, SmsDelivered, SmsNotDelivered)
+EMAIL_OUTCOME_NAMES = frozenset({NoticeDelivered.name(), NoticeNotDelivered.name()})
+DELIVERY_REPORT_NAMES = EMAIL_OUTCOME_NAMES.union(
+    event.name() for event in (NoticeShown, SmsAccepted, SmsDelivered, SmsNotDelivered)
 )
 BENEFIT_PAYMENT_NAMES = frozenset({PaymentMade.name(), BenefitRecalculated.name()})
 

@@ -13,6 +13,7 @@ import httpx
 import yaml
 
 from reglament.client.client import Client
+from reglament.demo.environment import make_fictional_iban
 from reglament.demo.people import DEMO_OFFICIALS
 from reglament.demo.seed_data import create_accounts
 from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
@@ -60,6 +61,19 @@ class BenefitOffice:
             )
         await wait_until_idle(self.pid)
 
+    async def grant_benefit(self, number: str, **contacts: str) -> None:
+        applicant = {"kind": "citizen", "number": number, "name": "Үлгіова Айгүл", "phone": "+77015550123"}
+        registration = {
+            "procedure": PROCEDURE,
+            "applicant": applicant | {"language": "kk", **contacts},
+            "project": {"title": "Үйде оқыту"},
+            "payment": {"iban": make_fictional_iban(number)},
+            "consent": True,
+            "documents": [{"code": "identity", "sheets": 1, "compared": True}],
+        }
+        registered = await self.clerk.command(f"{INTAKE_API}/applications", registration)
+        await self.head.command(f"{COMMISSION_API}/determinations/{registered['id']}/grant", {"what": "taught-at-home"})
+
     async def settle(self) -> None:
         """On a busy machine, an installation can look idle for a moment while it waits for the disk."""
         for _ in range(5):
@@ -95,12 +109,14 @@ def write_act(release: Path, folder: Path, **benefit: object) -> None:
 
 
 @asynccontextmanager
-async def run_office(release: Path, folder: Path) -> AsyncIterator[BenefitOffice]:
+async def run_office(release: Path, folder: Path, **settings: str) -> AsyncIterator[BenefitOffice]:
     """Run the installation in this folder. Start it anew before measuring memory, because a process reuses what it freed."""
     serving = folder / "home" / "serving.json"
     serving.unlink(missing_ok=True)
     environment = {"REGLAMENT_HOME": str(serving.parent), "REGLAMENT_REGULATIONS": str(folder / "act"), "PORT": "0"}
-    async with start_process("reglament", "run", "--demo", release=release, stdout=DEVNULL, **environment) as process:
+    async with start_process(
+        "reglament", "run", "--demo", release=release, stdout=DEVNULL, **environment, **settings
+    ) as process:
         while not (serving.exists() and serving.with_name(SAMPLE_CASE_PLAYED_MARKER_FILE).exists()):
             assert process.returncode is None
             await asyncio.sleep(0.05)

@@ -5,12 +5,9 @@ from decimal import Decimal
 from functools import partial
 from pathlib import Path
 
-from reglament.demo.environment import make_fictional_iban
 from tests.benchmarks.benefit_office import (
     COMMISSION_API,
-    INTAKE_API,
     MCI_TENGE,
-    PROCEDURE,
     PROVIDER,
     YEAR,
     BenefitOffice,
@@ -58,30 +55,11 @@ async def _measure_release(release: Path, count: int) -> dict[str, float]:
         async with run_office(release, folder) as office:
             await office.open_year(month=12)
             numbers = generate_iins(count)
-            await run_cases(lambda: _grant_benefit(office, next(numbers)), CONCURRENT_CLERKS, count)
+            await run_cases(lambda: office.grant_benefit(next(numbers)), CONCURRENT_CLERKS, count)
             await office.settle()
         async with run_office(release, folder) as office:
             seconds, megabytes = await office.measure(_index_benefits(office, count))
     return {CPU_METRIC: seconds, MEMORY_METRIC: megabytes}
-
-
-async def _grant_benefit(office: BenefitOffice, number: str) -> None:
-    registration = {
-        "procedure": PROCEDURE,
-        "applicant": {
-            "kind": "citizen",
-            "number": number,
-            "name": "Үлгіова Айгүл",
-            "phone": "+77015550123",
-            "language": "kk",
-        },
-        "project": {"title": "Үйде оқыту"},
-        "payment": {"iban": make_fictional_iban(number)},
-        "consent": True,
-        "documents": [{"code": "identity", "sheets": 1, "compared": True}],
-    }
-    registered = await office.clerk.command(f"{INTAKE_API}/applications", registration)
-    await office.head.command(f"{COMMISSION_API}/determinations/{registered['id']}/grant", {"what": "taught-at-home"})
 
 
 async def _index_benefits(office: BenefitOffice, count: int) -> None:

@@ -39,6 +39,14 @@ def print_summary(seeds: range, outcomes: list[Outcome]) -> None:
     print("Histories that met each situation of a notice:")
     for situation, count in sorted(Counter(one for outcome in outcomes for one in outcome.situations).items()):
         print(f"{count:6} {situation}")
+    shortcuts = sum((outcome.shortcuts for outcome in outcomes), Counter())
+    print(f"Shortcuts of pay runs: {format_counts(shortcuts)}")
+    between = Counter(move for outcome in outcomes for move in outcome.between_pay_lists)
+    print(f"Histories with such shortcuts and each move between two pay lists: {format_counts(between)}")
+
+
+def format_counts(counts: Counter[str]) -> str:
+    return ", ".join(f"{name} {count}" for name, count in counts.most_common()) or "none"
 
 
 def parse_count(text: str) -> int:

@@ -16,6 +16,7 @@ from tests.simulation.life_events import LifeEvents, choose_household
 from tests.simulation.model.law import RANKED_KINDS
 from tests.simulation.moves import Move
 from tests.simulation.office import EXPERTS, Json
+from tests.simulation.pay_runs import PayRunStory
 from tests.simulation.player import COMMANDS_THAT_CHOOSE_A_BENEFIT, Player, needs_confirmation
 from tests.simulation.progress import ACTORS_BY_STEP_KIND, FORWARD_COMMANDS, LAST_RESORT_COMMANDS, OFFICIALS, Progress
 from tests.simulation.system import FAILPOINTS
@@ -72,6 +73,7 @@ DELIVERY_CHANCE = 0.5
 HAND_OVER_CHANCE = 0.3
 TIME_LIMIT_STORIES = 2
 DEBT_STORY_CHANCE = 0.6
+PAY_RUN_CHANCE = 0.5
 MOVES_THAT_NO_CLIENT_RETRIES = ("wait", "edition", "calendar", "figure", "mci", "cabinet")
 SERVICE_BY_EXPERTS_DETOUR = {"ask-applicant": "intake", "answer-expert": "intake", "keep-draft": "expertise"}
 WEIGHT_BY_COMMAND = {
@@ -150,9 +152,30 @@ class Scheduler:
                 self.progress, self.channels, self.channels.choice(DEBT_STORIES)
             ).choose_moves():
                 yield move if move.name else self._add_faults(move), None
+        if (pay_runs := Random(f"{self.seed} pay runs")).random() < PAY_RUN_CHANCE:
+            async for move in self._pay_month_after_month(pay_runs):
+                yield move, None
         if self.random.random() < EVALUATION_CHANCE:
             async for move, offer in choose_evaluation_moves(self.progress, self.random):
                 yield self._add_faults(move), offer
+
+    async def _pay_month_after_month(self, random: Random) -> AsyncIterator[Move]:
+        if self.world.today >= LAST_DAY:
+            return
+        name, is_calculated = ascii_uppercase[len(self.world.chains)], "calculated" in self.kinds
+        enter = {"applicant.number": "person-9", "project.title": name}
+        enter |= choose_email(random) if self.has_deliveries else {}
+        yield Move("register", at=f"counter {'calculated' if is_calculated else 'direct'}", enter=enter, name=name)
+        if name not in self.world.cases:
+            return
+        if is_calculated:
+            yield Move("file-report", at=f"expertise {name}")
+        grant = {} if is_calculated else {"what": "four-months", "count": None}
+        yield Move("grant-service", at=f"commission {name}", enter=grant)
+        yield Move("notify", at=f"notification {name}")
+        story = PayRunStory(self.progress, random, lambda: self._choose_any_command(self.world.chains[name][-1]))
+        async for move in story.choose_moves():
+            yield move if move.name else self._add_faults(move)
 
     async def _open(self) -> AsyncIterator[Choice]:
         """Register applications and take each to a random depth, so that the history starts in deep states."""

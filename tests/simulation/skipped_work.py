@@ -7,9 +7,13 @@ from services.commission.payments.journal.entries import Entry
 from services.commission.payments.journal.fold import fold_subjects
 from services.commission.payments.journal.projections import STORED_ENTRIES_SQL
 from services.commission.payments.journal.sources import load_sources
+from services.intake.agencies.feed.checking import compare_feed_of_subjects
+from shared.case.steady_payments import STEADY_EVENT_NAMES
 from shared.contracts.topics import CASE_SERVICES
 from shared.kernel.checks.read_models import find_differences
+from shared.kernel.checks.snapshots import compare_snapshots_with_events
 from shared.kernel.node import ServiceNode
+from shared.kernel.projections.projection import Projection
 from shared.kernel.store.event_store import EventRow
 from tests.simulation.violations import require
 from tests.simulation.world import World
@@ -25,6 +29,9 @@ async def check_skipped_work(world: World) -> None:
         changed.update(row.subject for row in rows)
         await _check_read_models(nodes[service], rows)
         await _check_reactions(nodes[service], rows)
+        if service == "intake":
+            await _check_feed(nodes[service], rows)
+    await _check_snapshots(nodes["commission"])
     alone = [first.id for first, *later in world.chains.values() if first.is_granted and not later]
     if subjects := changed.intersection(alone):
         await _check_kept_entries(nodes["commission"], list(subjects))
@@ -35,17 +42,39 @@ async def _check_read_models(node: ServiceNode, rows: list[EventRow]) -> None:
     rows = sorted(rows, key=lambda row: row.global_position)
     asleep = []
     subjects = set()
-    for projector in (one for one in node.read_model_projectors if one.projection.ignores):
+    for projector in node.read_model_projectors:
         newest = {row.subject: row for row in rows if projector.projection.is_relevant(row)}
-        if ignored := {subject for subject, row in newest.items() if projector.projection.ignores(row)}:
+        if ignored := {subject for subject, row in newest.items() if _may_skip_fold(projector.projection, row)}:
             asleep.append(projector)
             subjects |= ignored
     stale = sorted(view for view, _ in await find_differences(asleep, subjects)) if asleep else []
     require(not stale, "read-model-not-woken", f"an ignored event changes {', '.join(stale)}")
 
 
+def _may_skip_fold(view: Projection, row: EventRow) -> bool:
+    return not view.stream_kind and bool(
+        (view.ignores and view.ignores(row)) or (view.on_steady and _may_be_steady(row))
+    )
+
+
+def _may_be_steady(row: EventRow) -> bool:
+    return row.type in STEADY_EVENT_NAMES
+
+
+async def _check_feed(node: ServiceNode, rows: list[EventRow]) -> None:
+    if subjects := sorted({row.subject for row in rows if _may_be_steady(row)}):
+        problems = await compare_feed_of_subjects(node.store, node.vault, subjects)
+        require(not problems, "feed-not-woken", str(problems[:1]))
+
+
+async def _check_snapshots(node: ServiceNode) -> None:
+    problems, _ = await compare_snapshots_with_events(node, "", 1000)
+    require(not problems, "wrong-snapshot", str(problems[:1]))
+
+
 async def _check_reactions(node: ServiceNode, rows: list[EventRow]) -> None:
-    ignored = (row for row in rows if row.type in node.reactions and not node.event_handler_runner.reacts_to(row))
+    reacts_to = node.event_handler_runner.reacts_to
+    ignored = (row for row in rows if row.type in node.reactions and (_may_be_steady(row) or not reacts_to(row)))
     for row in {(row.subject, node.reactions[row.type]): row for row in ignored}.values():
         work = await node.begin_unit_of_work(cause=row.id)
         await node.reactions[row.type](work, row)

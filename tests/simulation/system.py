@@ -2,6 +2,7 @@
 
 import logging
 import os
+from collections import Counter
 from collections.abc import AsyncIterator, Callable, Iterable
 from contextlib import ExitStack, asynccontextmanager
 from dataclasses import dataclass, field
@@ -37,6 +38,7 @@ from tests.journeys.links import build_apps_with_borrowed_routes
 from tests.simulation.databases import SavedDatabase
 from tests.simulation.loops import Crash, SteppedLoop, is_in_stepped_loop, wait_for_turn
 from tests.simulation.network import Network
+from tests.simulation.shortcuts import build_counting_replacements
 from tests.support.in_process_jobs import MODULES_THAT_START_JOBS, run_job_in_thread
 from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.stores import FixedClock, run_postgres_without_fsync
@@ -61,6 +63,7 @@ class SimulatedSystem(EmbeddedSystem):
     While `is_command_wanted` is set, a list of commands leaves out the other names, which saves their dry runs.
     Unless it `typesets_documents`, each PDF holds only a digest of its content, which saves a tenth of a history.
     `undelivered_numbers` collects the applications in which a dry run was refused for lack of a delivery.
+    `shortcuts` counts how often each shortcut of a pay run was taken.
     """
 
     clock: FixedClock = field(default_factory=lambda: FixedClock(START))
@@ -70,6 +73,7 @@ class SimulatedSystem(EmbeddedSystem):
     typesets_documents: bool = True
     logged_errors: list[str] = field(default_factory=list)
     undelivered_numbers: set[str] = field(default_factory=set)
+    shortcuts: Counter[str] = field(default_factory=Counter)
     loops: list[SteppedLoop] = field(default_factory=list)
     network: Network = field(init=False)
     http: httpx.AsyncClient = field(init=False)
@@ -182,6 +186,7 @@ class SimulatedSystem(EmbeddedSystem):
         self.clock.at, self.failpoint = START, None
         self.ids.seed(1)
         self.logged_errors.clear()
+        self.shortcuts.clear()
         self.undelivered_numbers.clear()
         await self.settle()
 
@@ -220,6 +225,7 @@ async def run_simulated_system(folder: Path) -> AsyncIterator[SimulatedSystem]:
             "services.notification.mail.smtp._open_connection": None,  # Only `MailServer` takes e-mails.
             "services.portal.http_client.PooledTransport.handle_async_request": None,  # There is no socket to call.
             **{f"{module}.run_in_subprocess": run_job_in_thread for module in MODULES_THAT_START_JOBS},
+            **build_counting_replacements(system.shortcuts),
         }
         stack.enter_context(patch.dict(os.environ, SMTP_HOST="mail.invalid"))
         for target, replacement in replacements.items():

@@ -17,6 +17,7 @@ from reglament.interpreter import tune_interpreter_after_startup
 from tests.simulation.history import play_seed
 from tests.simulation.moves import format_history
 from tests.simulation.office import Office, open_office
+from tests.simulation.shortcuts import list_moves_between_pay_lists
 from tests.simulation.shrinking import Shrinker
 from tests.simulation.system import run_simulated_system
 from tests.support.run_files import ensure_run_folder
@@ -32,12 +33,17 @@ class Outcome:
     commands: Counter[str] = field(default_factory=Counter)
     failure: str = ""
     situations: set[str] = field(default_factory=set)
+    shortcuts: Counter[str] = field(default_factory=Counter)
+    between_pay_lists: set[str] = field(default_factory=set)
 
 
 async def play(office: Office, seed: int, should_shrink: bool) -> Outcome:
     history = await play_seed(office, seed)
     outcome = Outcome(seed, Counter(sent.move.do for sent in history.player.sent))
     outcome.situations = set(+history.player.notices.situations)
+    outcome.shortcuts = +office.system.shortcuts
+    if outcome.shortcuts["cabinet"]:
+        outcome.between_pay_lists = list_moves_between_pay_lists(move.do for move in history.moves)
     if history.violation:
         if should_shrink:
             history = await Shrinker(office, history).shrink()

@@ -109,7 +109,7 @@ def can_change_summary(row: EventRow) -> bool:
 
 
 def project_sitting(subject: str, rows: list[EventRow], _context: None) -> ReadModelRows:
-    summary = summarize_sitting(EVENT_REGISTRY.replay_without_keys(Sitting, rows))
+    summary = summarize_sitting(EVENT_REGISTRY.replay(Sitting, rows))
     version = max(row.version for row in rows if can_change_summary(row))
     sought_by = summary.model_dump(include={"body", "starts_at", "members"})
     return [{"subject": subject, **sought_by, "version": version, "summary": summary.model_dump(mode="json")}]

@@ -168,9 +168,19 @@ def _build_applicant_message(case: Case, event: CaseEvent, sent_at: datetime) ->
     selected = select_message_about_cancelled_decision(case, event.body) or _select_message_template(
         case, event, event.body
     )
-    template, params = selected or (None, {})
-    if template is None:
-        return None
+    return _describe_message(case, event, sent_at, *selected) if selected else None
+
+
+def build_message_about_payment(case: Case, event: CaseEvent) -> dict[str, Any]:
+    """Return the message about a payment or its confirmation. It needs no other event, so an excerpt of the case will do."""
+    selected = select_payment_message(case, event.body)
+    assert selected
+    return _describe_message(case, event, event.at, *selected)
+
+
+def _describe_message(
+    case: Case, event: CaseEvent, sent_at: datetime, template: str, params: MessageTemplateParams
+) -> dict[str, Any]:
     at = case.format_local_time(sent_at)
     return {
         "id": str(event.id),

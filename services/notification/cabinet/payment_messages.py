@@ -25,7 +25,7 @@ def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
     match body:
         case PaymentMade(to=to):
             params = {"sum": format_money_for_message(body.sum)}
-            if is_granted_in_kind(case) and not to:
+            if not to and is_granted_in_kind(case):
                 return "goods-handed-over", params
             if to and to.iban:
                 return "payment-made", {**params, "account": to.account_ending}

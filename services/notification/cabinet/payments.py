@@ -35,6 +35,7 @@ class GrantPaymentResponse(BaseModel):
 
 def list_benefit_payments(case: Case) -> list[dict[str, Any]]:
     """Return the payments of the applicant's benefit and their returns, oldest first. Cancelled returns are left out."""
+    case.require_all_payments()
     entries: list[dict[str, Any]] = []
     sent: dict[int | date, dict[str, Any]] = {}  # by number, and each month's latest for events that name none
     returns, count = list_uncancelled_returns(case), 0

@@ -12,6 +12,7 @@ from pydantic_core import from_json, to_json
 
 from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.state import build_application_state
+from services.notification.cabinet.steady import append_payments
 from services.notification.deadline.refusal_schedule import build_refusal_hearing_schedule
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.annulment import is_annulment_pending_or_done
@@ -200,6 +201,7 @@ APPLICATION_STATE_PROJECTION = Projection(
     person_column="person",
     fold_version=28,
     inputs_version=get_calendar_and_display_names_version,
+    on_steady=append_payments,
 )
 
 

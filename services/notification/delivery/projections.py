@@ -24,6 +24,7 @@ from shared.case.routine_events import is_pay_list_confirmation
 from shared.contracts.result import ResultIssued
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.projections.shortcut import keep_rows
 from shared.kernel.store.event_store import EventRow
 
 CREATE_TABLE_SQL = """create table {table}(
@@ -102,6 +103,7 @@ UNDELIVERED_NOTICES_PROJECTION = Projection(
     fold_version=3,
     inputs_version=get_all_calendar_data_versions,
     ignores=is_pay_list_confirmation,
+    on_steady=keep_rows,
 )
 
 

@@ -14,6 +14,7 @@ from shared.case.routine_events import is_pay_list_confirmation
 from shared.case.successors import get_original_application_id
 from shared.contracts.notification import BenefitEndAnnounced
 from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.projections.shortcut import keep_rows
 from shared.kernel.store.event_store import EventRow, EventStore
 
 CREATE_TABLE_SQL = """create table {table}(
@@ -94,6 +95,7 @@ EXPIRING_BENEFITS_PROJECTION = Projection(
     build_expiring_rows,
     person_column="person",
     ignores=is_pay_list_confirmation,
+    on_steady=keep_rows,
 )
 
 

@@ -28,8 +28,8 @@ POLL_SECONDS = 1.0
 MAX_BACKOFF_SECONDS = 60.0
 RECHECK_DELAY = timedelta(minutes=1)
 """How long to skip a message that the read model lists as pending, although it is finished or not yet due."""
-TRACEPARENT_SQL = """select meta::json ->> 'traceparent' from events where subject = $1
-  order by id = $2 desc, position desc limit 1"""
+TRACEPARENT_SQL = """select coalesce((select meta from events where id = $2),
+  (select meta from events where subject = $1 order by position desc limit 1))::json ->> 'traceparent'"""
 """Selects the trace of the event that a message tells of, or else of the subject's latest event."""
 
 SettingsT = TypeVar("SettingsT")
@@ -92,7 +92,7 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
             self.not_before.pop(pending.message_id, None)
             traceparent = await work.store.pool.fetchval(TRACEPARENT_SQL, pending.subject, pending.message_id)
             with continue_trace(traceparent), start_span(self.span_name, subjects=[pending.subject]):
-                await work.load_stream_version_before_append(pending.subject)
+                await work.load_stream_head(pending.subject)
                 return await self._try_sending(work, pending, delivery)
         except MailServerUnavailable:
             raise
@@ -124,7 +124,7 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
 
     async def _record_outcome(self, pending: PendingT, apply_outcome: Callable[[EmailDelivery], None]) -> str:
         async def save_delivery_outcome(work: UnitOfWork) -> str:
-            await work.load_stream_version_before_append(pending.subject)
+            await work.load_stream_head(pending.subject)
             delivery = await work.load_aggregate(EmailDelivery, self._get_delivery_id(pending))
             apply_outcome(delivery)
             work.save_aggregate(delivery)

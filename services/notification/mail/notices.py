@@ -29,6 +29,7 @@ from shared.case.events import get_event_time_sort_key
 from shared.case.loading import load_case
 from shared.case.money.demands import list_standing_demands
 from shared.case.people.offices import load_office_details
+from shared.case.settled_payments import is_about_last_payment, load_cases_without_settled_payments
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.intake import ApplicationRefused, PasswordCodeGiven
 from shared.contracts.offices import OfficeDetailsSet
@@ -75,6 +76,8 @@ async def compose_email_to_applicant(
 
     Return None if there is no address any more.
     """
+    if await is_about_last_payment(work.store, message):
+        await load_cases_without_settled_payments(work, [application])
     case = await load_case(work, application)
     event = case.events.get(message)
     if event and isinstance(event.body, ResultCopyOrdered):

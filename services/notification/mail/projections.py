@@ -11,6 +11,8 @@ from services.notification.cabinet.messages import build_messages_with_trigger_e
 from services.notification.cabinet.projections import SERVICE_NAME
 from services.notification.mail.selection import is_emailed
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
+from shared.case.routine_events import EMAIL_OUTCOME_NAMES
+from shared.case.steady_payments import SteadyPayments
 from shared.contracts.notification import NoticeDelivered, NoticeNotDelivered
 from shared.contracts.result_mail import ResultCopyOrdered
 from shared.kernel.projections.projection import Projection, ReadModelRows
@@ -45,8 +47,26 @@ def build_pending_mail_rows(subject: str, rows: list[EventRow], context: Project
     ]
 
 
+def update_mail_about_payments(rows: ReadModelRows, steady: SteadyPayments) -> ReadModelRows | None:
+    """A payment is e-mailed if the previous one was, or is still to be. An annulled case has no messages, for example."""
+    bodies = (steady.parse(row).body for row in (*steady.earlier, *steady.new))
+    finished = {str(body.message) for body in bodies if isinstance(body, NoticeDelivered | NoticeNotDelivered)}
+    pending = {row["message"]: row for row in rows}
+    if str(steady.earlier[0].id) not in {*finished, *pending}:
+        return None
+    for row in (row for row in steady.new if row.type not in EMAIL_OUTCOME_NAMES):
+        pending[str(row.id)] = {"subject": steady.subject, "message": row.id, "recorded_at": row.at}
+    return [row for message, row in pending.items() if message not in finished]
+
+
 PENDING_MAIL_PROJECTION = Projection(
-    "mail", CREATE_TABLE_SQL, is_case_event, load_projection_context, build_pending_mail_rows, fold_version=6
+    "mail",
+    CREATE_TABLE_SQL,
+    is_case_event,
+    load_projection_context,
+    build_pending_mail_rows,
+    fold_version=6,
+    on_steady=update_mail_about_payments,
 )
 
 

@@ -31,6 +31,7 @@ from shared.case.routine_events import is_pay_list_confirmation
 from shared.identity.roles import Role
 from shared.kernel.postgres.pool import DbPoolOrConnection
 from shared.kernel.projections.projection import Projection
+from shared.kernel.projections.shortcut import keep_rows
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.procedure.kinds import REVIEW_OBLIGATION_TASK_CODE
 
@@ -233,6 +234,7 @@ WORK_QUEUE_PROJECTION = Projection(
     inputs_version=get_calendar_and_display_names_version,
     find_dependents=find_successors_that_inherit_parties,
     ignores=is_pay_list_confirmation,
+    on_steady=keep_rows,
 )
 
 

@@ -12,6 +12,7 @@ from services.notification.sms.texts import has_sms_text
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.contracts.delivery import SmsAccepted, SmsNotDelivered
 from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.projections.shortcut import keep_rows
 from shared.kernel.store.event_store import EventRow, EventStore
 
 CREATE_TABLE_SQL = """
@@ -45,7 +46,10 @@ def build_sms_rows(subject: str, rows: list[EventRow], context: ProjectionContex
     ]
 
 
-SMS_PROJECTION = Projection("sms", CREATE_TABLE_SQL, is_case_event, load_projection_context, build_sms_rows)
+SMS_PROJECTION = Projection(
+    "sms", CREATE_TABLE_SQL, is_case_event, load_projection_context, build_sms_rows, on_steady=keep_rows
+)
+"""No message about a payment has an SMS."""
 
 
 async def fetch_pending_sms(store: EventStore, now: datetime) -> list[PendingMessage]:

@@ -37,7 +37,7 @@ async def list_state_bodies(pool: DbPool, body_ids: list[UUID] | None) -> list[S
 
 
 def build_state_body_read_model_row(subject: str, rows: list[EventRow], _: None) -> ReadModelRows:
-    body = EVENT_NAMES.replay_without_keys(StateBody, rows)
+    body = EVENT_NAMES.replay(StateBody, rows)
     name = body.name.model_dump(mode="json")
     return [{"subject": subject, "id": body.body, "bin": body.bin, "name": name, "kind": body.kind}]
 

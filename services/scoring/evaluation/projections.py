@@ -208,7 +208,7 @@ def get_effective_next_step(
 
 
 def build_evaluation_read_model_row(subject: str, rows: list[EventRow], _: None) -> ReadModelRows:
-    evaluation = EVENT_NAMES.replay_without_keys(Evaluation, rows)
+    evaluation = EVENT_NAMES.replay(Evaluation, rows)
     approval = evaluation.approvals[-1] if evaluation.approvals else None
     figures = approval.signed_sheet.figures if approval else None
     return [

@@ -152,7 +152,7 @@ async def load_scoring_editions_for_events(
 def build_organisation_read_model_row(
     subject: str, rows: list[EventRow], editions: dict[str, ScoringRulesEdition]
 ) -> ReadModelRows:
-    organisation = EVENT_NAMES.replay_without_keys(ManagedOrganisation, rows)
+    organisation = EVENT_NAMES.replay(ManagedOrganisation, rows)
     scoring_input, edition = organisation.scoring_input, editions[organisation.edition]
     facts = resolve_conflicting_reported_facts(scoring_input.facts)
     verdicts = {

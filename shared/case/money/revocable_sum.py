@@ -46,6 +46,7 @@ def _add_up_paid(case: Case) -> Decimal:
 def _add_up_benefit(case: Case) -> Decimal:
     if (gives := get_granted_benefit(case)) is None:
         return ZERO
+    case.require_all_payments()
     old = get_old_grant(case)
     sent = Decimal(old.paid) if old else ZERO
     for event in case.events.values():

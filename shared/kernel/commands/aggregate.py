@@ -115,15 +115,15 @@ class EventRegistry:
             getattr(cls, f"upcast_v{old_version}_v{old_version + 1}")(fields)
         return cls.model_validate({**fields, **envelope}, context=keys)
 
-    def replay_without_keys(self, cls: type[AggregateT], rows: Iterable[EventRow]) -> AggregateT:
-        """Rebuild an aggregate from all rows of its stream, for a projection. Its encrypted fields read as erased."""
+    def replay(self, cls: type[AggregateT], rows: Iterable[EventRow], keys: KeyRing | None = None) -> AggregateT:
+        """Rebuild an aggregate from the rows of its stream. Without `keys`, its encrypted fields read as erased."""
         events = (
             self.deserialize_event(
                 row.type,
                 json.loads(row.meta)["class_version"],
                 row.data,
                 build_event_envelope(cls, row.stream, row.version, row.at),
-                KeyRing({}),
+                keys or KeyRing({}),
             )
             for row in rows
         )

@@ -120,6 +120,8 @@ def replay_aggregate_using_snapshot_cache(
 
     `rows` is the whole stream or, if there is a snapshot, the stream from the snapshot's last event on.
     """
+    if snapshot and not cls.is_cached:  # It is a stored one, which belongs to this caller alone.
+        return replay_events(cls, map(parse_event, rows[1:]), snapshot.aggregate)
     if not (cls.is_cached and rows) or (BYPASS_CACHE.get() and not snapshot):
         return replay_events(cls, map(parse_event, rows))
     if snapshot is None or len(rows) > 1:

@@ -6,7 +6,7 @@ integration events, which are written in the same transaction.
 
 import asyncio
 import json
-from collections.abc import Awaitable, Callable, Iterable, Sequence, Set
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence, Set
 from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
@@ -24,11 +24,13 @@ from shared.kernel.commands import cache
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent, EventRegistry, build_event_envelope
 from shared.kernel.commands.idempotency import IdempotencyKey, read_events_unless_duplicate_command
 from shared.kernel.commands.snapshot import AggregateSnapshot
+from shared.kernel.commands.stored_snapshots import MIN_REPLAYED_EVENTS, NO_SNAPSHOTS, SealedSnapshot, SnapshotStore
 from shared.kernel.store import documents
 from shared.kernel.store.event_store import EventAppendBatch, EventRow, EventStore, IdempotencyRecord, NewEventRow
 from shared.kernel.store.hash_chain import StreamHead, compute_event_hash, get_stream_head
 from shared.kernel.store.prefetch import PrefetchHint
 from shared.kernel.store.read_scope import ReadScope
+from shared.kernel.store.read_sql import READ_LAST_EVENT_SQL
 from shared.kernel.store.security_log import LoginWay, SecurityEntry, SecurityEntryKind, build_security_entry
 from shared.kernel.store.size_limit import check_event_size
 from shared.kernel.store.stream_locks import StreamLock
@@ -90,6 +92,7 @@ class ServiceDefinition:
     name: str
     event_registry: EventRegistry
     publish: EventTranslator
+    snapshots: SnapshotStore = NO_SNAPSHOTS
 
 
 @dataclass(slots=True)
@@ -104,6 +107,7 @@ class UnitOfWork:
     - `read_scope`: what this request's other reads and dry runs have loaded. With it, nothing can be committed.
     - `checks_before_release`: checks that need the loaded cases, and so cannot wait for the end of work in chunks.
     - `gives_way`: let other requests run before each load, as long work must. A page needs dozens of turns of the event loop.
+      Only such work uses stored snapshots, because they cost a query.
     """
 
     store: EventStore
@@ -131,6 +135,7 @@ class UnitOfWork:
     _rows_for_tracing: dict[UUID, EventRow] = field(default_factory=dict)
     _prefetched: dict[str, list[EventRow]] = field(default_factory=dict)
     _snapshots: dict[str, AggregateSnapshot] = field(default_factory=dict)
+    _new_snapshots: list[SealedSnapshot] = field(default_factory=list)
     _stream_locks: set[StreamLock] = field(default_factory=set)
     _assumed_new_streams: set[str] = field(default_factory=set)
     _change_signals: tuple[str, ...] = ()
@@ -153,9 +158,12 @@ class UnitOfWork:
         self._remember_stream_head(stream, rows)
         if stream in self._released:
             rows = self._add_queued_rows(stream, rows)
+        snapshot = self._snapshots.pop(stream, None)
         aggregate = cache.replay_aggregate_using_snapshot_cache(
-            cls, self._snapshots.pop(stream, None), rows, self._keys, partial(self._get_domain_event, cls)
+            cls, snapshot, rows, self._keys, partial(self._get_domain_event, cls)
         )
+        if aggregate and self._uses_stored_snapshot(stream):
+            self._queue_snapshot(aggregate, snapshot, rows)
         self._aggregates[stream] = aggregate
         return aggregate
 
@@ -181,6 +189,17 @@ class UnitOfWork:
             new_subjects = [subject for subject in new_subjects if subject not in new_streams]
         if new_subjects or new_streams:
             await self._fetch_events(new_subjects, new_streams)
+
+    def select_unread_subjects(self, subjects: Iterable[str]) -> list[str]:
+        """Return the subjects whose events `adopt_events` may supply. None may if other readers share this work's reads."""
+        known = {*self.loaded_subjects, *self._prefetched, *self._released}
+        return [] if self.read_scope else [subject for subject in dict.fromkeys(subjects) if subject not in known]
+
+    async def adopt_events(self, rows_by_subject: Mapping[str, list[EventRow]]) -> None:
+        """Use these rows for the next load of their subjects. They must include this service's last event about each."""
+        await self.load_person_keys(cache.find_person_ids_in_events(chain(*rows_by_subject.values())))
+        self._prefetched |= rows_by_subject
+        cache_application_numbers_from_events(chain(*rows_by_subject.values()))
 
     async def require_not_duplicate_command(self) -> None:
         """Raise DuplicateCommand or IdempotencyKeyReused if the command's idempotency key was used before.
@@ -214,9 +233,11 @@ class UnitOfWork:
             if snapshot:
                 self._snapshots[stream] = snapshot
 
-    async def _query_events(self, subjects: list[str], streams: list[str]) -> None:
+    async def _query_events(self, subjects: list[str], streams: list[str], *, is_retry: bool = False) -> None:
         key, self.idempotency_key = self.idempotency_key, None
         snapshots = {stream: snapshot for stream in streams if (snapshot := cache.get_cached_snapshot(stream))}
+        if self.gives_way and not is_retry:
+            snapshots |= await self._load_stored_snapshots(filter(self._uses_stored_snapshot, streams))
         since = {stream: snapshots[stream].aggregate.version if stream in snapshots else 1 for stream in streams}
         rows = await read_events_unless_duplicate_command(self.store, key, subjects, since)
         person_ids = cache.find_person_ids_in_events(chain(*rows.values()))
@@ -228,7 +249,24 @@ class UnitOfWork:
                 self._snapshots[stream] = snapshot
             else:
                 cache.evict_from_cache(stream)
-                await self._query_events([], [stream])
+                await self._query_events([], [stream], is_retry=True)
+
+    def _uses_stored_snapshot(self, stream: str) -> bool:
+        """A released stream is read at its first version again, with the queued events on top."""
+        is_alone = self.gives_way and not (self.read_scope or self._rows_before_rehearsal)
+        return is_alone and stream not in self._released and self.service.snapshots.find_schema(stream) is not None
+
+    async def _load_stored_snapshots(self, streams: Iterable[str]) -> dict[str, AggregateSnapshot]:
+        stored = await self.service.snapshots.fetch(self.store.pool, streams)
+        await self.load_person_keys(one.person for one in stored)
+        return {one.stream: snapshot for one in stored if (snapshot := self.service.snapshots.unseal(one, self._keys))}
+
+    def _queue_snapshot(self, aggregate: Aggregate, old: AggregateSnapshot | None, rows: Sequence[EventRow]) -> None:
+        """The aggregate has only committed events yet, so its snapshot need not wait for this work's commit."""
+        if len(replayed := rows[1:] if old else rows) >= MIN_REPLAYED_EVENTS:
+            persons = cache.find_person_ids_in_events(replayed).union(old.persons if old else ())
+            if sealed := self.service.snapshots.seal(aggregate, rows[-1].id, persons, self._keys):
+                self._new_snapshots.append(sealed)
 
     async def load_events(self, subject: str) -> list[EventRow]:
         """Return all integration events in this service's event store about one subject, such as an application.
@@ -267,6 +305,8 @@ class UnitOfWork:
         """
         for check in self.checks_before_release:
             await check()
+        snapshots, self._new_snapshots = self._new_snapshots, []
+        await self.service.snapshots.save(self.store.pool, snapshots)
         holders: list[dict[str, Any]] = [self.loaded_subjects, self._aggregates, self._prefetched, self._snapshots]
         if scope := self.read_scope:
             holders += [scope.subjects, scope.streams, scope.built]
@@ -294,6 +334,11 @@ class UnitOfWork:
         """
         if self._get_integration_event_stream_name(subject) not in self._stream_heads:
             await self.load_events(subject)
+
+    async def load_stream_head(self, subject: str) -> None:
+        """Read only this service's last event about a subject. That is enough to append one that needs no keys."""
+        stream = self._get_integration_event_stream_name(subject)
+        self._remember_stream_head(stream, await self.store.pool.fetch(READ_LAST_EVENT_SQL, stream))
 
     async def load_person_keys(self, persons: Iterable[UUID]) -> None:
         """Load these persons' encryption keys.

@@ -51,7 +51,7 @@ def compute_read_model_rows_from_events(
     If the rows cannot be computed, return an EventHoldBackRequest with the reason instead.
     """
     try:
-        return _serialize_rows(fold(subject, sorted(rows, key=lambda r: (r.stream, r.version)), context)), None
+        return serialize_rows(fold(subject, sorted(rows, key=lambda r: (r.stream, r.version)), context)), None
     except EventDependencyMissing as waiting:
         return [], EventHoldBackRequest(subject, START_POSITION, rows[-1].id, awaits=waiting.awaits)
     except TRANSIENT_ERRORS:
@@ -61,7 +61,7 @@ def compute_read_model_rows_from_events(
         return [], EventHoldBackRequest(subject, START_POSITION, rows[-1].id, error=held_events.describe_error(error))
 
 
-def _serialize_rows(rows: Sequence[dict[str, Any]]) -> JsonRows:
+def serialize_rows(rows: Sequence[dict[str, Any]]) -> JsonRows:
     """Serialise rows to JSON. Raises ValueError if a text contains NUL, which PostgreSQL cannot store."""
     json_rows = [to_json(row, fallback=str).decode() for row in rows]
     if any(ESCAPED_NUL in text and ESCAPED_NUL in text.replace("\\\\", "") for text in json_rows):

@@ -14,6 +14,7 @@ from typing import Any
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.projections.fold import EventsToRowsFunction, JsonRows, compute_read_model_rows_from_events
+from shared.kernel.projections.shortcut import RowsUpdate
 from shared.kernel.projections.totals import Totals
 from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER, EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
@@ -63,6 +64,7 @@ class Projection:
     - `totals`: counts and sums of the rows that are kept in a second table.
     - `find_dependents`: returns the other subjects whose rows these events change, if `fold` reads several subjects.
     - `ignores`: selects the relevant events that cannot change a row. Only the live subscription skips them.
+    - `on_steady`: updates a subject's stored rows after steady events, without a fold. See `shortcut.py`.
     """
 
     name: str
@@ -77,6 +79,7 @@ class Projection:
     totals: Totals | None = None
     find_dependents: Callable[[EventStore, Sequence[EventRow]], Awaitable[set[str]]] | None = None
     ignores: Callable[[EventRow], bool] | None = None
+    on_steady: RowsUpdate | None = None
 
     @property
     def event_filter(self) -> str:

@@ -8,7 +8,10 @@ Why: docs/decisions/0026-share-one-subscription-per-service.md
 import functools
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from pydantic_core import to_json
 
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.commands import cache as cache_module
@@ -21,6 +24,7 @@ from shared.kernel.projections.projection import (
     load_projection_contexts,
 )
 from shared.kernel.projections.rebuild import ensure_read_model_built
+from shared.kernel.projections.shortcut import Shortcuts, SteadyEventFinder, take_shortcuts
 from shared.kernel.runtime import failpoints
 from shared.kernel.store.event_store import PERSON_ERASED_NOTIFY_PAYLOAD, EventRow, EventStore
 from shared.kernel.subscriptions import held_events
@@ -46,7 +50,8 @@ from shared.telemetry.spans import (
 
 MOVE_CHECKPOINTS_SQL = """with ready as (
   select from cursors now join cursors seen on now.name = seen.name and now.xmin = seen.xmin
-  where now.name = any((select $1::text[])::text[]) and now.tx = $2 and now.position = $3 for update of now
+  where now.name = any((select $1::text[])::text[]) and now.tx = $2 and now.position = $3
+    and now.xmin::text = coalesce($8::json ->> now.name, now.xmin::text) for update of now
 ), moved as (
   update cursors set tx = $4, position = $5
   where name = any((select $1::text[])::text[]) and (select count(*) = cardinality($1::text[]) from ready) returning true
@@ -59,7 +64,8 @@ MOVE_CHECKPOINTS_SQL = """with ready as (
 More SQL is appended to write the read model rows. That part writes nothing if the checkpoints did not move.
 
 Every writer of read model rows also updates the checkpoint's row, even if the position stays the same. This SQL
-compares that row's version (`xmin`) to detect a concurrent writer.
+compares that row's version (`xmin`) to detect a concurrent writer. If rows were derived from stored ones, it also
+compares the version at which those were read.
 
 The subselects hide the arrays' lengths from the planner, which would otherwise plan the statement every time.
 """
@@ -80,14 +86,26 @@ class _ReadModelChange:
     """New rows for one read model. They replace all old rows of the same subjects, such as applications."""
 
     projection_name: str
-    deleted_subjects: list[str]
-    json_rows: JsonRows
-    folded_subjects: list[str]
-    holds: list[EventHoldBackRequest]
+    deleted_subjects: list[str] = field(default_factory=list)
+    json_rows: JsonRows = field(default_factory=list)
+    folded_subjects: list[str] = field(default_factory=list)
+    holds: list[EventHoldBackRequest] = field(default_factory=list)
+    checkpoint_version: str | None = None
+
+    def add_shortcuts(self, taken: Shortcuts) -> "_ReadModelChange":
+        return replace(
+            self,
+            deleted_subjects=[*self.deleted_subjects, *taken.rows_by_subject],
+            json_rows=[*self.json_rows, *(row for rows in taken.rows_by_subject.values() for row in rows)],
+            checkpoint_version=taken.checkpoint_version,
+        )
 
 
 async def run_projections(
-    projectors: Sequence[Projector], reactor: EventHandlerRunner | None = None, pacer: BatchPacer | None = None
+    projectors: Sequence[Projector],
+    reactor: EventHandlerRunner | None = None,
+    pacer: BatchPacer | None = None,
+    find_steady: SteadyEventFinder | None = None,
 ) -> None:
     """Keep the read models up to date, and run the event handlers (reactions) after each batch of events.
 
@@ -106,6 +124,11 @@ async def run_projections(
         for part in split_batch(batch, find_subject_to_load):
             await process_part(part)
 
+    async def find_steady_subjects(rows: Sequence[EventRow], held_back: Sequence[HeldBackEvent]) -> Mapping[str, Any]:
+        subjects = set(map(find_subject_to_load, rows)) - {None, *(held.subject for held in held_back)}
+        wanted = [row for row in rows if row.subject in subjects]
+        return await find_steady(store, projectors[0].vault, wanted) if find_steady and wanted else {}
+
     async def process_part(batch: SubscriptionBatch) -> None:
         held_back = (
             await held_events.find_held_back_events_to_recheck(
@@ -114,13 +137,15 @@ async def run_projections(
             if batch.has_held_events
             else []
         )
-        reacting = reactor and reactor.name in batch.names and reactor.has_events_to_handle(batch.rows, held_back)
+        steady = await find_steady_subjects(batch.rows, held_back)
+        unsteady = [row for row in batch.rows if row.subject not in steady]
+        reacting = reactor and reactor.name in batch.names and reactor.has_events_to_handle(unsteady, held_back)
         names = [name for name in batch.names if name in by_name or not reacting]
         if names:
             active_projectors = [by_name[name] for name in names if name in by_name]
-            await _apply_batch_to_read_models(store, active_projectors, replace(batch, names=names), held_back)
+            await _apply_batch_to_read_models(store, active_projectors, replace(batch, names=names), held_back, steady)
         if reactor and reacting:
-            effect = await reactor.react_to_events(batch.rows, held_back)
+            effect = await reactor.react_to_events(unsteady, held_back)
             await commit_handler_results_and_checkpoint(store, replace(batch, names=[reactor.name]), effect)
         if any(row.type == ApplicantErased.name() for row in batch.rows):
             cache_module.clear_cache()
@@ -133,12 +158,16 @@ async def run_projections(
 
 
 async def _apply_batch_to_read_models(
-    store: EventStore, projectors: Sequence[Projector], batch: SubscriptionBatch, held_back: Sequence[HeldBackEvent]
+    store: EventStore,
+    projectors: Sequence[Projector],
+    batch: SubscriptionBatch,
+    held_back: Sequence[HeldBackEvent],
+    steady: Mapping[str, Any],
 ) -> None:
     """Update these read models with a batch of events, and move the subscriptions' checkpoints in the same commit."""
     updates = list(_list_traced_updates(projectors, batch.rows)) if is_recording_spans() else []
     with trace_events(EventSpanSpec(row, f"view {', '.join(views)} {row.type}") for row, views in updates) as spans:
-        changes = await _compute_read_model_changes(projectors, batch.rows, held_back)
+        changes = await _compute_read_model_changes(projectors, batch.rows, held_back, steady)
         await _commit_read_model_changes(store, batch, changes)
         for name, hold in ((c.projection_name, hold) for c in changes for hold in c.holds):
             for (_, subjects_by_view), span in zip(updates, spans, strict=True):
@@ -176,23 +205,37 @@ async def recompute_read_model_rows(projector: Projector, subject: str) -> None:
 
 
 async def _compute_read_model_changes(
-    projectors: Sequence[Projector], rows: Sequence[EventRow], held_back: Sequence[HeldBackEvent]
+    projectors: Sequence[Projector],
+    rows: Sequence[EventRow],
+    held_back: Sequence[HeldBackEvent],
+    steady: Mapping[str, Any],
 ) -> list[_ReadModelChange]:
     subjects_by_projection, erased_by_projection = dict[str, set[str]](), dict[str, set[str]]()
+    shortcuts: dict[str, Shortcuts] = {}
     for projector in projectors:
         view = projector.projection
         erased_by_projection[view.name] = await projector.find_subjects_of_erased_persons(rows)
         subjects_by_projection[view.name] = erased_by_projection[view.name] | {
             h.subject for h in held_back if h.subscription == view.name
         }
-        subjects_by_projection[view.name] |= {subject for r in rows if (subject := view.find_subject_to_update(r))}
         if view.find_dependents:
             subjects_by_projection[view.name] |= await view.find_dependents(projector.store, rows)
-    return await _compute_rows_per_projection(
+        changed = {subject for r in rows if (subject := view.find_subject_to_update(r))}
+        if steady and view.on_steady:
+            candidates = {s: steady[s] for s in changed - subjects_by_projection[view.name] if s in steady}
+            shortcuts[view.name] = await take_shortcuts(projector.store, view.name, view.on_steady, candidates)
+            changed -= shortcuts[view.name].subjects
+        subjects_by_projection[view.name] |= changed
+    folded = await _compute_rows_per_projection(
         [p for p in projectors if subjects_by_projection[p.projection.name]],
         subjects_by_projection,
         erased_by_projection,
     )
+    changes = {change.projection_name: change for change in folded}
+    for name, taken in shortcuts.items():
+        if taken.rows_by_subject:
+            changes[name] = changes.get(name, _ReadModelChange(name)).add_shortcuts(taken)
+    return list(changes.values())
 
 
 async def _compute_rows_per_projection(
@@ -204,7 +247,7 @@ async def _compute_rows_per_projection(
 
     If the computation fails for a subject, its old rows stay, unless they hold the data of an erased person.
     """
-    changes = {p.projection.name: _ReadModelChange(p.projection.name, [], [], [], []) for p in projectors}
+    changes = {p.projection.name: _ReadModelChange(p.projection.name) for p in projectors}
     # One event, such as a late edition, can release any number of held subjects.
     for chunk in split_into_chunks(sorted(set[str]().union(*subjects_by_projection.values()))):
         stored_events = await projectors[0].load_events(chunk)
@@ -235,6 +278,7 @@ async def _commit_read_model_changes(
     released = [(c.projection_name, subject) for c in changes for subject in c.folded_subjects]
     subscriptions, subjects = [r[0] for r in released], [r[1] for r in released]
     rows = [part for c in changes for part in (c.deleted_subjects, f"[{','.join(c.json_rows)}]")]
+    versions = to_json({c.projection_name: c.checkpoint_version for c in changes}).decode()
     statement, has_holds = (
         _build_read_model_update_sql(tuple(c.projection_name for c in changes)),
         any(c.holds for c in changes),
@@ -242,7 +286,7 @@ async def _commit_read_model_changes(
     failpoints.trigger_test_failpoint("follower: before effect")
     async with store.pool.acquire() as connection, connection.transaction() if has_holds else nullcontext():
         if not await connection.fetchval(
-            statement, batch.names, *batch.after, *batch.last, subscriptions, subjects, *rows
+            statement, batch.names, *batch.after, *batch.last, subscriptions, subjects, versions, *rows
         ):
             raise CheckpointMovedByAnotherWorker
         for change in changes:
@@ -255,7 +299,7 @@ async def _commit_read_model_changes(
 def _build_read_model_update_sql(projection_names: tuple[str, ...]) -> str:
     parts = [MOVE_CHECKPOINTS_SQL]
     for number, view in enumerate(projection_names):
-        subjects_param, rows_param = 8 + 2 * number, 9 + 2 * number
+        subjects_param, rows_param = 9 + 2 * number, 10 + 2 * number
         parts.append(
             REPLACE_READ_MODEL_ROWS_SQL.format(
                 view=view,

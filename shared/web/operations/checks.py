@@ -29,6 +29,7 @@ from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.checks.reaction_effects import find_events_handled_twice, find_missing_event_handler_results
 from shared.kernel.checks.read_models import compare_read_models_with_events
 from shared.kernel.checks.signed_documents import find_documents_with_missing_file
+from shared.kernel.checks.snapshots import compare_snapshots_with_events
 from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_integrity
 from shared.kernel.projections.full_pass import group_by_subject_kind
 from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER
@@ -148,6 +149,7 @@ async def _check_read_models(
             for group in group_by_subject_kind(node.read_model_projectors)
         ),
         *(model.check for model in node.sequential_read_models.values()),
+        *([partial(compare_snapshots_with_events, node)] if node.service.snapshots.schemas else []),
     ]
     check_index, after = decode_cursor(cursor, tuple[int, str]) if cursor else (0, "")
     if not 0 <= check_index < len(checks):

@@ -32,6 +32,7 @@ from services.commission.duties import require_not_barred_from_paying_case
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.refusals import InvalidBankAccountNumber
+from shared.case.settled_payments import load_cases_without_settled_payments
 from shared.case.successors import find_grant_replaced_event
 from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.personal import Personal
@@ -134,10 +135,15 @@ async def load_entitlement_with_case(work: UnitOfWork, key: UUID) -> tuple[Case,
 
 
 async def iter_entitlements_with_cases(
-    work: UnitOfWork, keys: Sequence[UUID]
+    work: UnitOfWork, keys: Sequence[UUID], *, is_paying: bool = False
 ) -> AsyncIterator[tuple[Case, Entitlement]]:
-    """Load any number of entitlements. Keep none of them, because they are released in chunks."""
+    """Load any number of entitlements. Keep none of them, because they are released in chunks.
+
+    A command that `is_paying` them gets the cases without their settled payments.
+    """
     async for chunk in iter_releasing_chunks(work, keys):
+        if is_paying:
+            await load_cases_without_settled_payments(work, map(str, chunk))
         await work.prefetch_events(map(str, chunk), map(Entitlement.create_id, chunk))
         for key in chunk:
             yield await load_entitlement_with_case(work, key)

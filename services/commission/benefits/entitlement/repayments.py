@@ -83,6 +83,7 @@ async def _load_benefits_of_recipient(
 
 def _require_no_debt_withheld_since(case: Case, entitlement: Entitlement, day: date) -> None:
     """Money that came while a debt was open was meant for it. As a voluntary return, it would not be paid back."""
+    case.require_all_payments()
     earlier = case.copy_with_events(
         event
         for event in case.events.values()

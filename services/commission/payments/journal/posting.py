@@ -99,7 +99,7 @@ class Ledger:
             if change
         ]
         if changes:
-            fields = self._describe_case(step) | _describe_event(step.event) | details
+            fields = self._describe_case(step) | describe_event(step.event) | details
             self.entries += [build_entry(step, kind, fund, change, **fields) for kind, fund, change in changes]
 
     def _describe_case(self, step: Step) -> dict[str, Any]:
@@ -116,7 +116,7 @@ class Ledger:
         }
 
 
-def _describe_event(event: Any) -> dict[str, Any]:
+def describe_event(event: Any) -> dict[str, Any]:
     fields = vars(event) | (vars(report) if (report := vars(event).get("report")) else {})
     reference, reason, stop = map(fields.get, ("reference", "reason", "stop"))
     return {

@@ -4,7 +4,7 @@ Why: docs/decisions/0041-derive-the-journal-from-the-aggregates.md
 """
 
 import asyncio
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from functools import partial
 
@@ -14,6 +14,7 @@ from services.commission.payments.journal.erasure import keep_totals
 from services.commission.payments.journal.fold import Folded, fold_subjects
 from services.commission.payments.journal.projections import JOURNAL_NAME, JOURNAL_TABLES
 from services.commission.payments.journal.sources import Sources, find_touched_subjects, get_touched_name, load_sources
+from services.commission.payments.journal.steady import post_steady_payments
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.commands.cache import BYPASS_CACHE
@@ -77,7 +78,9 @@ class Journal:
 
     async def retry(self, subject: str) -> None:
         checkpoint = await JOURNAL_TABLES.find_checkpoint(self.store)
-        await self._post(SubscriptionBatch([self.name], checkpoint, checkpoint, [], has_held_events=True), [subject])
+        await self._post(
+            SubscriptionBatch([self.name], checkpoint, checkpoint, [], has_held_events=True), [subject], {}
+        )
 
     async def _catch_up(self) -> bool:
         """Wait twice, because on its way the journal may write the kept totals of erased people."""
@@ -92,7 +95,7 @@ class Journal:
         for part in split_batch(batch, get_touched_name):
             subjects = await self._find_changed_subjects(part)
             with trace_recent_events(self.name, (row for row in batch.rows if row.subject in subjects)):
-                await self._post(part, subjects)
+                await self._post(part, subjects, await post_steady_payments(self.node, part, subjects))
         self.checkpoint.announce_commit()
         if not is_behind:
             await asyncio.sleep(PAUSE_BETWEEN_BATCHES_SECONDS)
@@ -107,10 +110,10 @@ class Journal:
             subjects |= {held.subject for held in holds}
         return subjects
 
-    async def _post(self, batch: SubscriptionBatch, subjects: Collection[str]) -> None:
-        """Raises CheckpointMovedByAnotherWorker."""
-        posted = Folded([], [], [])
-        for chunk in split_into_chunks(sorted(subjects)):
+    async def _post(self, batch: SubscriptionBatch, subjects: Collection[str], appended: Mapping[str, str]) -> None:
+        """Fold the subjects that have no `appended` entry. Raises CheckpointMovedByAnotherWorker."""
+        posted = Folded([], [*appended.values()], [])
+        for chunk in split_into_chunks(sorted({*subjects} - appended.keys())):
             sources = await load_sources(self.node, self.store.pool, chunk)
             if await self._are_stored_entries_right(batch, chunk):
                 sources = replace(sources, posted_until=batch.after)

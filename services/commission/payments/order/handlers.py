@@ -23,10 +23,12 @@ from services.commission.payments.order.lines import (
     PaymentOrderLoader,
     load_reported_payment_outcomes,
 )
+from services.commission.payments.order.pay_lists import PayListOrderLineSource
 from services.commission.payments.order.takers import take_order
 from services.commission.payments.outcome import refusals
 from services.commission.payments.outcome.commands import LineOutcome, ReportOutcomes
 from services.commission.payments.outcome.domain import PaymentOutcomes
+from shared.case.settled_payments import load_cases_without_settled_payments
 from shared.contracts.disclosures import DisclosedPerson, PaymentOrderRead
 from shared.identity.agencies import AgencyIdentity
 from shared.identity.roles import Role
@@ -107,6 +109,9 @@ async def _record_outcomes(
     work: UnitOfWork, acting: ActorContext, order: PaymentOrder, command: ReportOutcomes, places: Mapping[int, int]
 ) -> list[Refused]:
     """Record the lines in `places`, and return the refusals."""
+    is_all_paid = all(command.lines[place].outcome == "paid" for place in places.values())
+    if is_all_paid and isinstance(order.source, PayListOrderLineSource):
+        await load_cases_without_settled_payments(work, order.source.list_applications(places))
     lines = await order.source.load_lines(list(places))
     outcomes, benefits = await load_reported_payment_outcomes(work, lines), await order.source.load_benefits(lines)
     returned = [line for line in lines if command.lines[places[line.line]].outcome == "returned"]

@@ -1,6 +1,6 @@
 """Builds the payment order for a pay list. Its line numbers match the rows of the spreadsheet for the bank."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from uuid import uuid5
 
@@ -36,9 +36,12 @@ class PayListOrderLineSource:
     work: UnitOfWork
     pay_list: IssuedPayList
 
+    def list_applications(self, numbers: Iterable[int]) -> list[str]:
+        return [str(self.pay_list.lines[number - 1].application) for number in numbers]
+
     async def load_lines(self, numbers: Sequence[int]) -> list[PaymentOrderLine]:
         stored = {number: self.pay_list.lines[number - 1] for number in numbers}
-        await self.work.prefetch_events({str(line.application) for line in stored.values()})
+        await self.work.prefetch_events(set(self.list_applications(numbers)))
         return [await self._build_payment_order_line(number, line) for number, line in stored.items()]
 
     async def load_benefits(self, lines: Sequence[PaymentOrderLine]) -> dict[int, BenefitPaymentReference]:

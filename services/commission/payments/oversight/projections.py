@@ -13,6 +13,7 @@ from uuid import UUID, uuid5
 from pydantic_core import from_json
 
 from shared.case.money.recalculations import iter_raises
+from shared.case.steady_payments import SteadyPayments
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.personal import derive_provider_encryption_key_id
@@ -234,6 +235,11 @@ def _find_entered_account(event: StoredEvent) -> SealedValue | None:
     return account
 
 
+def keep_rows_unless_payments_repeat(rows: ReadModelRows, _: SteadyPayments) -> ReadModelRows | None:
+    """Once a payment has come back, every later one counts as a repetition."""
+    return None if any(row["repeated_at"] for row in rows) else rows
+
+
 PAYMENT_REVIEW_PROJECTION = Projection(
     "payment_review",
     CREATE_TABLE_SQL,
@@ -242,6 +248,7 @@ PAYMENT_REVIEW_PROJECTION = Projection(
     project_review,
     person_column="person",
     fold_version=5,
+    on_steady=keep_rows_unless_payments_repeat,
 )
 
 

@@ -100,7 +100,9 @@ async def iter_queued_pay_list_payments(work: UnitOfWork, request: ConfirmationR
     example by a stop or a new bank account, the payment is empty and will be left off the list.
     """
     earlier: list[PayoutSums] = []
-    async for case, entitlement in iter_entitlements_with_cases(work, list(request.proposal.pinned_versions)):
+    async for case, entitlement in iter_entitlements_with_cases(
+        work, [*request.proposal.pinned_versions], is_paying=True
+    ):
         is_unchanged = entitlement.version == request.proposal.pinned_versions[entitlement.key]
         until = case.calendar.to_local_date(request.requested_at)
         chain = await load_chain(work, case, entitlement)
@@ -127,7 +129,7 @@ async def _iter_due_payments(
     # One query, because pages would shift while the read model takes in the previous list.
     due = iter(await projections.query_entitlements_in_category(work.store, provider, today, "payable", limit=None))
     while keys := list(islice(due, limit - len(planned))):
-        async for case, entitlement in iter_entitlements_with_cases(work, keys):
+        async for case, entitlement in iter_entitlements_with_cases(work, keys, is_paying=True):
             try:
                 payment = await _plan_line(work, acting, case, entitlement, today, list(planned.values()))
             except (

@@ -29,7 +29,8 @@ from shared.case.money.payment_status import (
 )
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.case.routine_events import is_reminder_or_confirmation
-from shared.contracts.commission import ApplicationDetermined
+from shared.case.steady_payments import SteadyPayments
+from shared.contracts.commission import ApplicationDetermined, PaymentMade
 from shared.contracts.money import ShareChanged, Standing
 from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.topics import collect_event_names
@@ -216,6 +217,18 @@ def _build_payment_status_columns(
     }
 
 
+def remove_paid_months(rows: ReadModelRows, steady: SteadyPayments) -> ReadModelRows | None:
+    before = steady.previous_payment.standing
+    if len(rows) != 1 or before is None or rows[0]["due"] != [*map(str, before.due)]:
+        return None
+    [row] = rows
+    for event in (steady.parse(new) for new in steady.new if not is_reminder_or_confirmation(new)):
+        row = row | {"changed": max(event.at, datetime.fromisoformat(row["changed"])).isoformat()}
+        if isinstance(event.body, PaymentMade) and event.body.standing:
+            row |= {"due": event.body.standing.due, "sums": event.body.standing.sums}
+    return [row]
+
+
 ENTITLEMENTS_PROJECTION = Projection(
     "entitlements",
     CREATE_TABLE_SQL,
@@ -227,6 +240,7 @@ ENTITLEMENTS_PROJECTION = Projection(
     inputs_version=get_all_calendar_data_versions,
     totals=ENTITLEMENT_TOTALS,
     ignores=is_reminder_or_confirmation,
+    on_steady=remove_paid_months,
 )
 
 

@@ -5,7 +5,7 @@ including those after the current batch. So while the feed catches up with old c
 """
 
 import asyncio
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence, Set
 from concurrent.futures import ProcessPoolExecutor
 
 from services.intake.agencies.feed import projections
@@ -13,22 +13,25 @@ from services.intake.agencies.feed.domain import RETRY_EVENT_NAMES, RETRY_STREAM
 from services.intake.agencies.feed.fold import (
     FeedRowsComputationInput,
     FeedRowsResult,
+    append_steady_payments,
     compute_feed_rows_in_worker,
     compute_subject_feed_rows,
     does_event_affect_feed,
     find_application_of_recipient_batch,
 )
 from shared.case.projections import ProjectionContext, load_projection_context
+from shared.case.steady_payments import find_steady_payments
 from shared.contracts.people import PeopleListed
 from shared.kernel.commands.cache import BYPASS_CACHE
 from shared.kernel.commands.chunks import split_into_chunks
 from shared.kernel.projections.fold import start_worker_process_pool
+from shared.kernel.projections.shortcut import leave_to_fold_on_error
 from shared.kernel.runtime.cores import count_usable_cores
 from shared.kernel.sequential_read_model import trace_recent_events
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore, EventStorePosition
 from shared.kernel.store.read_sql import READ_EVENTS_BY_SUBJECT_SQL, SELECT_EVENTS_SQL
 from shared.kernel.store.vault import KeyVault
-from shared.kernel.subscriptions.held_events import find_held_back_events_to_recheck
+from shared.kernel.subscriptions.held_events import HeldBackEvent, find_held_back_events_to_recheck
 from shared.kernel.subscriptions.subscription import BATCH_SIZE, SubscriptionBatch
 
 FEED_INPUT_EVENTS_FILTER_SQL = f"(subject is not null or starts_with(stream, '{RETRY_STREAM_PREFIX}'))"
@@ -70,17 +73,22 @@ class FeedBuilder:
         BYPASS_CACHE.set(is_behind)
         if not is_behind:
             self.stop_workers()
-        newest = await self._find_changed_subjects(batch)
+        holds = await self._find_holds(batch)
+        newest = _find_changed_subjects(batch, holds)
         row_version, folded = await projections.read_feed_progress_of_subjects(self.store, batch.after, list(newest))
         subjects = [subject for subject, position in newest.items() if position > folded.get(subject, START_POSITION)]
         with trace_recent_events(projections.FEED_NAME, batch.rows):
             results = []
+            waiting = {held.subject for held in holds}
             for chunk in split_into_chunks(subjects):
-                results += await self._compute_feed_rows(
-                    *await load_feed_row_inputs(self.store, self.vault, chunk, folded)
-                )
+                appended = await self._append_steady_payments(batch, set(chunk) - waiting, folded)
+                results += appended.values()
+                if others := [subject for subject in chunk if subject not in appended]:
+                    results += await self._compute_feed_rows(
+                        *await load_feed_row_inputs(self.store, self.vault, others, folded)
+                    )
+                    self._subjects_computed_while_behind += len(others) if is_behind else 0
             await projections.commit_feed_rows_and_checkpoint(self.store, batch, row_version, results)
-        self._subjects_computed_while_behind += len(results) if is_behind else 0
         return is_behind
 
     def stop_workers(self) -> None:
@@ -88,23 +96,24 @@ class FeedBuilder:
             self._workers.shutdown(wait=False, cancel_futures=True)
         self._workers, self._subjects_computed_while_behind = None, 0
 
-    async def _find_changed_subjects(self, batch: SubscriptionBatch) -> dict[str, EventStorePosition]:
-        """Return the subjects (such as cases) whose feed rows are outdated, each with its newest event's position.
+    async def _find_holds(self, batch: SubscriptionBatch) -> list[HeldBackEvent]:
+        if not batch.has_held_events:
+            return []
+        arrived = map(_get_subject_of_event_row, batch.rows)  # any event may fill the gap in a stream
+        return await find_held_back_events_to_recheck(self.store, [projections.FEED_NAME], arrived)
 
-        A subject whose rows failed to compute is left out until the operator retries it.
-        """
-        newest = {row.subject: row.global_position for row in batch.rows if row.subject and does_event_affect_feed(row)}
-        if batch.has_held_events:
-            arrived = map(_get_subject_of_event_row, batch.rows)  # any event may fill the gap in a stream
-            holds = await find_held_back_events_to_recheck(self.store, [projections.FEED_NAME], arrived)
-            for held in holds:
-                newest[held.subject] = batch.last
-            for held in holds:
-                if held.error:
-                    newest.pop(held.subject, None)
-        return newest | {
-            _get_subject_of_event_row(row): batch.last for row in batch.rows if row.type in RETRY_EVENT_NAMES
-        }
+    async def _append_steady_payments(
+        self, batch: SubscriptionBatch, subjects: Set[str], folded: Mapping[str, EventStorePosition]
+    ) -> dict[str, FeedRowsResult]:
+        """A subject that was folded beyond the checkpoint has some of these rows already."""
+        up_to_date = {subject for subject in subjects if subject in folded and folded[subject] <= batch.after}
+        up_to_date -= {_get_subject_of_event_row(row) for row in batch.rows if row.type in RETRY_EVENT_NAMES}
+        rows = [row for row in batch.rows if row.subject in up_to_date]
+        appended = {}
+        for subject, steady in (await find_steady_payments(self.store, self.vault, rows)).items():
+            with leave_to_fold_on_error(projections.FEED_NAME):
+                appended[subject] = append_steady_payments(steady)
+        return appended
 
     async def _compute_feed_rows(
         self, tasks: Sequence[FeedRowsComputationInput], context: ProjectionContext
@@ -121,6 +130,19 @@ class FeedBuilder:
         # Shielded, because a process pool that breaks fails on cancelled futures.
         shares = await asyncio.shield(asyncio.gather(*map(asyncio.wrap_future, futures)))
         return [result for share in shares for result in share]
+
+
+def _find_changed_subjects(batch: SubscriptionBatch, holds: Sequence[HeldBackEvent]) -> dict[str, EventStorePosition]:
+    """Return the subjects (such as cases) whose feed rows are outdated, each with its newest event's position.
+
+    A subject whose rows failed to compute is left out until the operator retries it.
+    """
+    newest = {row.subject: row.global_position for row in batch.rows if row.subject and does_event_affect_feed(row)}
+    newest |= {held.subject: batch.last for held in holds}
+    for held in holds:
+        if held.error:
+            newest.pop(held.subject, None)
+    return newest | {_get_subject_of_event_row(row): batch.last for row in batch.rows if row.type in RETRY_EVENT_NAMES}
 
 
 async def find_position_of_newest_feed_input_event(store: EventStore) -> EventStorePosition:

@@ -138,7 +138,7 @@ class CaseFeedEntryBuilder:
                 entries += [
                     entry
                     for payment in self.deferred_payments
-                    if (entry := self._build_entry_for_payment_event(*payment))
+                    if (entry := self.build_entry_for_payment_event(*payment))
                 ]
                 self.deferred_payments = []
             if index >= first:
@@ -199,7 +199,7 @@ class CaseFeedEntryBuilder:
         fields: dict[str, Any] = {"action": done.action.code, "paragraph": done.action.paragraph, "due": done.due_at}
         return self._build_feed_entry(last.id, done.completed_at, feed.ActionDoneData, **fields, late=done.is_late)
 
-    def _build_entry_for_payment_event(self, cause: UUID, body: PublicFact) -> FeedEntry | None:
+    def build_entry_for_payment_event(self, cause: UUID, body: PublicFact) -> FeedEntry | None:
         at = body.happened_at
         match body:
             case PaymentConfirmed() | ShareConfirmed():

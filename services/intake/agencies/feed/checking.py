@@ -26,6 +26,12 @@ async def compare_stored_and_recomputed_feed(
     Return the differences, and the value of `after` for the next page, which is None after the last page.
     """
     subjects = [row["subject"] for row in await store.pool.fetch(SELECT_PAGE_OF_SUBJECT_IDS_SQL, after, limit)]
+    return await compare_feed_of_subjects(store, vault, subjects), subjects[-1] if len(subjects) == limit else None
+
+
+async def compare_feed_of_subjects(
+    store: EventStore, vault: KeyVault, subjects: Sequence[str]
+) -> list[ConsistencyProblem]:
     checkpoint = await projections.FEED_TABLES.find_checkpoint(store)
     tasks, context = await load_feed_row_inputs(store, vault, subjects, {})
     results = await compute_feed_rows_in_this_process(tasks, context)
@@ -34,12 +40,11 @@ async def compare_stored_and_recomputed_feed(
     computed = _group_by_subject((row for result in results for row in result.json_rows), checkpoint, context.keys)
     failures = {r.subject: f"the projection fails: {r.hold.error}" for r in results if r.hold and r.hold.error}
     was_emptied_by_rebuild = await projections.FEED_TABLES.find_checkpoint(store) < checkpoint
-    problems = [
+    return [
         ConsistencyProblem("view", f"feed/{subject}", failures.get(subject, "the read model does not match its events"))
         for subject in subjects
         if subject in failures or (not was_emptied_by_rebuild and stored.get(subject) != computed.get(subject))
     ]
-    return problems, subjects[-1] if len(subjects) == limit else None
 
 
 def _group_by_subject(

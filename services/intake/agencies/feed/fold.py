@@ -22,12 +22,13 @@ from services.intake.agencies.feed.settling import (
 )
 from shared.case.loading import build_case
 from shared.case.projections import ProjectionContext, is_case_event
+from shared.case.steady_payments import SteadyPayments
 from shared.contracts.agency_events import EvaluationApprovedData, PaymentOrderedData, PersonErasedData
 from shared.contracts.common import PublicFact
 from shared.contracts.disclosures import ErasurePassedOn
 from shared.contracts.intake import AnyRegistered
 from shared.contracts.money import ShareChanged
-from shared.contracts.payment_orders import PayListDrawn, ShareConfirmed
+from shared.contracts.payment_orders import PayListDrawn, PaymentConfirmed, ShareConfirmed
 from shared.contracts.people import PeopleGranted, PeopleHeld, PeopleRecalculated
 from shared.contracts.scoring import EvaluationApproved, SheetSent
 from shared.contracts.topics import topic_of
@@ -115,6 +116,19 @@ def compute_subject_feed_rows(task: FeedRowsComputationInput, context: Projectio
         _build_record_of_first_deferred_event(task.subject, waiting),
         is_retry,
     )
+
+
+def append_steady_payments(steady: SteadyPayments) -> FeedRowsResult:
+    """Compute the rows of a case's steady events. None of its earlier events may wait, so the case has ended."""
+    confirmations = [row for row in steady.new if row.type == PaymentConfirmed.name()]
+    builder = CaseFeedEntryBuilder(steady.excerpt, []) if confirmations else None
+    placed = [
+        (row.global_position, entry)
+        for row in confirmations
+        if builder and (entry := builder.build_entry_for_payment_event(row.id, steady.parse(row).body))
+    ]
+    json_rows = list(_serialize_feed_rows(steady.subject, placed, steady.keys))
+    return FeedRowsResult(steady.subject, json_rows, steady.new[-1].global_position, None)
 
 
 def compute_feed_rows_in_worker(

@@ -33,6 +33,7 @@ from shared.contracts.people import ListRecalculated
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.projections.projection import Projection
+from shared.kernel.projections.shortcut import keep_rows
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.pagination import decode_cursor, encode_cursor
 
@@ -117,6 +118,7 @@ REGISTER_PROJECTION = Projection(
     totals=REGISTER_TOTALS,
     find_dependents=find_successors_of_recalculated_cases,
     ignores=is_reminder_or_confirmation,
+    on_steady=keep_rows,
 )
 
 

@@ -25,6 +25,7 @@ from shared.case.people.assignees import find_assigned_or_last_executor, get_inv
 from shared.case.projections import ProjectionContext, is_case_event
 from shared.case.routine_events import is_reminder_or_confirmation
 from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.projections.shortcut import keep_rows
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.read_scope import fetch_once_per_scope
 from shared.web.codes import CASE_IN_PROGRESS_CODE, CASE_RUNNING_CODE
@@ -233,6 +234,7 @@ APPLICATIONS_PROJECTION = Projection(
     fold_version=6,
     inputs_version=get_all_calendar_data_versions,
     ignores=is_reminder_or_confirmation,
+    on_steady=keep_rows,
 )
 
 

@@ -1,0 +1,15 @@
+- {do: mail, enter: {server: accepts}}
+- {do: register, at: counter direct, enter: {applicant.number: person-1, applicant.email: aliya@example.kz}, name: A}
+- {do: grant-service, at: commission A, enter: {what: four-months, count: null}}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: bank, enter: {outcome: paid}}
+- {do: wait, enter: {days: 30}}
+- {do: draw-pay-list, at: payments}
+- {do: bank, nth: 1, enter: {outcome: paid}}
+- {do: wait, enter: {days: 35}}
+- {do: draw-pay-list, at: payments}
+- {do: bank, nth: 2, enter: {outcome: paid}}
+- {do: wait, enter: {days: 30}}
+- {do: draw-pay-list, at: payments}
+- {do: bank, nth: 3, enter: {outcome: paid}}
