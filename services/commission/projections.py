@@ -30,6 +30,7 @@ from shared.contracts.commission import ApplicationScheduled
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.projections.shortcut import keep_rows
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY, STEP_KINDS
 from shared.texts.languages import Language
@@ -197,6 +198,7 @@ COMMISSION_CASES_PROJECTION = Projection(
     fold_version=10,
     inputs_version=get_all_calendar_data_versions,
     ignores=is_reminder_or_benefit_payment,
+    on_steady=keep_rows,
 )
 
 

@@ -30,22 +30,28 @@ from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.procedure.editions import PublishedEdition
 
 STEADY_EVENT_NAMES = frozenset({PaymentMade.name(), PaymentConfirmed.name(), *EMAIL_OUTCOME_NAMES})
+MAX_RECENT_EVENTS = 10
+"""A case is folded if one of its streams has more events since the previous payment."""
 RECENT_EVENTS_SQL = f"""select found.* from unnest((select $1::text[])) cases(id), lateral (
-  select at from events where stream = 'commission:' || cases.id and type = '{PaymentMade.name()}'
-    and (tx, position) < ((select $2::xid8), (select $3::bigint)) order by version desc limit 1
+  select at from (
+    select * from events where stream = 'commission:' || cases.id order by version desc limit {MAX_RECENT_EVENTS}
+  ) latest where type = '{PaymentMade.name()}' and (tx, position) < ((select $2::xid8), (select $3::bigint))
+  order by version desc limit 1
 ) payment, lateral (
   select recent.*, earlier.version as earlier_version from unnest((select $4::text[])) services(name), lateral (
-    select coalesce((select version from events where stream = name || ':' || cases.id and at < payment.at
-      order by version desc limit 1), 0) as version offset 0
+    select coalesce((select version from (
+      select * from events where stream = name || ':' || cases.id order by version desc limit {MAX_RECENT_EVENTS}
+    ) latest where at < payment.at order by version desc limit 1), 0) as version offset 0
   ) earlier, lateral (
     {SELECT_EVENTS_SQL} where stream = name || ':' || cases.id and version > earlier.version offset 0
   ) recent
-  union all (select *, null from ({SELECT_EVENTS_SQL}) registration
-    where stream = 'intake:' || cases.id and type = '{AnyRegistered.name()}' order by version limit 1)
+  union all select *, null from ({SELECT_EVENTS_SQL} where stream = 'intake:' || cases.id offset 0) intake
+    where type = '{AnyRegistered.name()}'
 ) found"""
 """Reads a case's registration, its last payment before a position, and all that was recorded since that payment.
 
-It walks each stream backwards by the primary key, so its cost does not grow with the case.
+It walks each stream backwards by the primary key, so its cost does not grow with the case. The inner limits and
+offsets keep the planner from reading other indexes as well.
 """
 
 

@@ -61,7 +61,8 @@ class BenefitOffice:
             )
         await wait_until_idle(self.pid)
 
-    async def grant_benefit(self, number: str, **contacts: str) -> None:
+    async def grant_benefit(self, number: str, **contacts: str) -> str:
+        """Return the id of the application, which still awaits its notice."""
         applicant = {"kind": "citizen", "number": number, "name": "Үлгіова Айгүл", "phone": "+77015550123"}
         registration = {
             "procedure": PROCEDURE,
@@ -73,6 +74,7 @@ class BenefitOffice:
         }
         registered = await self.clerk.command(f"{INTAKE_API}/applications", registration)
         await self.head.command(f"{COMMISSION_API}/determinations/{registered['id']}/grant", {"what": "taught-at-home"})
+        return str(registered["id"])
 
     async def settle(self) -> None:
         """On a busy machine, an installation can look idle for a moment while it waits for the disk."""

@@ -85,7 +85,12 @@ async def measure_release(release: Path, count: int, suffix: str) -> dict[str, f
 
 async def _grant_benefits(office: BenefitOffice, count: int) -> None:
     numbers = generate_iins(count)
-    await run_cases(lambda: office.grant_benefit(next(numbers), email="aigul@example.kz"), CONCURRENT_CLERKS, count)
+
+    async def grant_and_notify() -> None:
+        application = await office.grant_benefit(next(numbers), email="aigul@example.kz")
+        await office.clerk.command(f"/api/notification/v1/applications/{application}/notices", {"channel": "paper"})
+
+    await run_cases(grant_and_notify, CONCURRENT_CLERKS, count)
 
 
 async def _import_benefits(office: BenefitOffice, folder: Path, count: int) -> None:

@@ -17,7 +17,7 @@ do $$ declare name text; begin
   for name in select oid::regclass from pg_class where relkind = 'r' and relnamespace::regnamespace::text ~ '^views'
   loop execute 'drop table ' || name; end loop;
 end $$;
-truncate events, cursors, held, answers, watermarks, parked_records, views, spans
+truncate events, cursors, held, answers, watermarks, parked_records, views, spans, snapshots
 """
 
 

@@ -3,6 +3,8 @@
 It runs in every audit, because a case's next event would repair what `verify` could have found.
 """
 
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.snapshot import ENTITLEMENT_SNAPSHOT
 from services.commission.payments.journal.entries import Entry
 from services.commission.payments.journal.fold import fold_subjects
 from services.commission.payments.journal.projections import STORED_ENTRIES_SQL
@@ -31,7 +33,7 @@ async def check_skipped_work(world: World) -> None:
         await _check_reactions(nodes[service], rows)
         if service == "intake":
             await _check_feed(nodes[service], rows)
-    await _check_snapshots(nodes["commission"])
+    await _check_snapshots(nodes["commission"], changed)
     alone = [first.id for first, *later in world.chains.values() if first.is_granted and not later]
     if subjects := changed.intersection(alone):
         await _check_kept_entries(nodes["commission"], list(subjects))
@@ -67,7 +69,13 @@ async def _check_feed(node: ServiceNode, rows: list[EventRow]) -> None:
         require(not problems, "feed-not-woken", str(problems[:1]))
 
 
-async def _check_snapshots(node: ServiceNode) -> None:
+async def _check_snapshots(node: ServiceNode, changed: set[str]) -> None:
+    """Only some states meet a pay list, so every changed benefit also goes through its schema."""
+    work = await node.begin_unit_of_work()
+    for stream in map(Entitlement.create_id, changed):
+        if entitlement := await work.find_aggregate(Entitlement, stream):
+            restored = ENTITLEMENT_SNAPSHOT.deserialize(ENTITLEMENT_SNAPSHOT.serialize(entitlement))
+            require(vars(restored) == vars(entitlement), "wrong-snapshot", f"{stream} does not fit its schema")
     problems, _ = await compare_snapshots_with_events(node, "", 1000)
     require(not problems, "wrong-snapshot", str(problems[:1]))
 

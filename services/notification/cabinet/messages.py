@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime
 from decimal import Decimal
 from typing import Any
+from uuid import UUID
 
 from services.notification.cabinet.coming_money import describe_coming_grant
 from services.notification.cabinet.complaints import select_complaint_message
@@ -70,6 +71,7 @@ from shared.contracts.people import ListRecalculated
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.contracts.result import ResultIssued
 from shared.contracts.takeover import ContractTakenOver, Takeover
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.procedure.display_names import get_display_names, get_participant_title
 from shared.procedure.format import Procedure
 from shared.procedure.messages import load_built_in_messages
@@ -88,6 +90,15 @@ def build_applicant_messages(case: Case) -> list[dict[str, Any]]:
     An event produces no message if its service recorded it after handing the case over to another service.
     """
     return [message for _, message in build_messages_with_trigger_events(case)]
+
+
+def find_applicant_message(case: Case, message: UUID) -> dict[str, Any] | None:
+    """Raises EventDependencyMissing if the case was loaded for this payment, but a newer one came meanwhile."""
+    if not case.lacks_settled_payments:
+        return next((one for one in build_applicant_messages(case) if one["id"] == str(message)), None)
+    if message not in case.events:
+        raise EventDependencyMissing(str(message))
+    return None if is_annulment_pending_or_done(case) else build_message_about_payment(case, case.events[message])
 
 
 def build_messages_with_trigger_events(case: Case) -> list[tuple[CaseEvent, dict[str, Any]]]:

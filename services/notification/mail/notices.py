@@ -8,7 +8,7 @@ from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from services.notification.cabinet.documents import describe_how_to_complain_or_reapply
-from services.notification.cabinet.messages import build_applicant_messages
+from services.notification.cabinet.messages import find_applicant_message
 from services.notification.cabinet.next_step import describe_turn
 from services.notification.cabinet.payment_messages import claims_money
 from services.notification.cabinet.renderer import LocalisedValueRenderer
@@ -86,7 +86,7 @@ async def compose_email_to_applicant(
     address, language = await load_applicant_contact(
         work, case, event.at - NEW_EMAIL_ADDRESS_DISTRUST_PERIOD if event and is_warning else None
     )
-    content = next((m for m in build_applicant_messages(case) if m["id"] == str(message)), None)
+    content = find_applicant_message(case, message)
     if not address or content is None:
         return None
     rendered = LocalisedValueRenderer(language, ZoneInfo(case.edition.act.zone)).render(content)
@@ -95,7 +95,7 @@ async def compose_email_to_applicant(
     )
     turns = [
         turn
-        for turn in list_applicant_turns(case)
+        for turn in (() if case.lacks_settled_payments else list_applicant_turns(case))
         if turn.notice == message or (event and is_notice_of_decision(event))
     ]
     paragraphs = [

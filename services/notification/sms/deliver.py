@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 from logging import WARNING
 from uuid import UUID
 
-from services.notification.cabinet.messages import build_applicant_messages
+from services.notification.cabinet.messages import find_applicant_message
 from services.notification.cabinet.turns import find_turn_of_notice
 from services.notification.mail.domain import EmailDelivery
 from services.notification.mail.loop import PendingMessageSender
@@ -88,7 +88,7 @@ class PendingSmsSender(PendingMessageSender[SmsSettings, PendingMessage]):
 
 async def _compose_if_current(work: UnitOfWork, case: Case, message_id: UUID) -> str | None:
     """Check the message again, because the read model may lag, and does not know whether a deadline has passed."""
-    message = next((one for one in build_applicant_messages(case) if one["id"] == str(message_id)), None)
+    message = find_applicant_message(case, message_id)
     if message is None or not is_still_current(case, message):
         return None
     if (turn := find_turn_of_notice(case, message_id)) and turn.due and turn.due < work.now:

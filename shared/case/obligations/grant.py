@@ -108,6 +108,7 @@ def _awaits_payment(case: Case) -> bool:
 def _find_day_of_payment(case: Case) -> date | None:
     """Return the day of the first payment that has not come back. A later refund does not move it."""
     if case.procedure.gives:
+        case.require_all_payments()
         returned = {(one.payment, one.month) for one in list_uncancelled_returns(case)}
         days = (
             case.calendar.to_local_date(event.at)

@@ -26,6 +26,7 @@ from shared.kernel.commands.aggregate import Aggregate
 from shared.kernel.commands.snapshot import AggregateSnapshot
 from shared.kernel.postgres.pool import DbPoolOrConnection
 from shared.kernel.store.vault import KeyRing
+from shared.telemetry.log import log_failure
 
 MIN_REPLAYED_EVENTS = 2
 """A load that replays fewer events leaves the snapshot as it is."""
@@ -131,8 +132,12 @@ class SnapshotStore:
         owners = list({*persons, *filter(None, [vars(aggregate).get("person")])})
         if schema is None or len(owners) != 1 or not keys.has_key(owners[0]):
             return None
-        sealed = keys.seal(owners[0], schema.serialize(aggregate), PADDING_BLOCK_BYTES)
-        return SealedSnapshot(aggregate.id, last_event, owners[0], sealed)
+        try:
+            text = schema.serialize(aggregate)
+        except ValueError as error:  # A cache must not stop a payment.
+            log_failure("snapshot-failed", error, kind=schema.kind)
+            return None
+        return SealedSnapshot(aggregate.id, last_event, owners[0], keys.seal(owners[0], text, PADDING_BLOCK_BYTES))
 
     def unseal(self, stored: SealedSnapshot, keys: KeyRing) -> AggregateSnapshot | None:
         """Return None if the person was erased, or if the row was damaged or belongs to another stream."""

@@ -24,6 +24,7 @@ from shared.case.loading import load_case
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.coverage import CaseGrant, find_all_subjects, list_beneficiaries
 from shared.case.money.figures import build_subject_id_for_reference_amounts
+from shared.case.routine_events import EMAIL_OUTCOME_NAMES
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import ApplicationDecided, ApplicationDetermined, PaymentMade
 from shared.contracts.hearing import RefusalIntended
@@ -54,7 +55,7 @@ TO_RAISE_SQL = (
 )
 MAX_BENEFITS_PER_ORDER = 10_000
 DECIDING_EVENTS = collect_event_names(ApplicationDetermined, ApplicationDecided, ApplicationRefused, RefusalIntended)
-FREQUENT_EVENTS_WITHOUT_EFFECT = frozenset({PaymentMade.name(), PaymentConfirmed.name()})
+FREQUENT_EVENTS_WITHOUT_EFFECT = frozenset({PaymentMade.name(), PaymentConfirmed.name(), *EMAIL_OUTCOME_NAMES})
 
 
 class ReviewRow(NamedTuple):

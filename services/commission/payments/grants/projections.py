@@ -24,6 +24,7 @@ from shared.case.routine_events import is_reminder_or_benefit_payment
 from shared.case.successors import find_decision_cancelled_event, get_contract_sum
 from shared.contracts.payment_orders import ContractBalanceChanged, PaymentConfirmed
 from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.projections.shortcut import keep_rows
 from shared.kernel.store.event_store import EventRow
 
 CREATE_TABLE_SQL = """create table {table}(
@@ -129,4 +130,5 @@ CALL_APPLICATIONS_PROJECTION = Projection(
     person_column="person",
     inputs_version=get_all_calendar_data_versions,
     ignores=is_reminder_or_benefit_payment,
+    on_steady=keep_rows,
 )

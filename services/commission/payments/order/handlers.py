@@ -28,7 +28,7 @@ from services.commission.payments.order.takers import take_order
 from services.commission.payments.outcome import refusals
 from services.commission.payments.outcome.commands import LineOutcome, ReportOutcomes
 from services.commission.payments.outcome.domain import PaymentOutcomes
-from shared.case.settled_payments import load_cases_without_settled_payments
+from shared.case.settled_payments import load_cases_to_confirm_payments
 from shared.contracts.disclosures import DisclosedPerson, PaymentOrderRead
 from shared.identity.agencies import AgencyIdentity
 from shared.identity.roles import Role
@@ -111,7 +111,7 @@ async def _record_outcomes(
     """Record the lines in `places`, and return the refusals."""
     is_all_paid = all(command.lines[place].outcome == "paid" for place in places.values())
     if is_all_paid and isinstance(order.source, PayListOrderLineSource):
-        await load_cases_without_settled_payments(work, order.source.list_applications(places))
+        await load_cases_to_confirm_payments(work, order.source.list_applications(places))
     lines = await order.source.load_lines(list(places))
     outcomes, benefits = await load_reported_payment_outcomes(work, lines), await order.source.load_benefits(lines)
     returned = [line for line in lines if command.lines[places[line.line]].outcome == "returned"]
