@@ -24,6 +24,7 @@ KERNEL_MIGRATIONS = [
     "kernel/0010_spans.sql",
     "kernel/0011_documents_by_time.sql",
     "kernel/0012_prepared_read_models.sql",
+    "kernel/0013_snapshots.sql",
 ]
 
 

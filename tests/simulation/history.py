@@ -10,7 +10,7 @@ from tests.simulation.evaluation import EVALUATION_PLACE, check_board_agrees
 from tests.simulation.facts import Reporter
 from tests.simulation.inspection import inspect_installation
 from tests.simulation.invariants import audit, check_offers
-from tests.simulation.moves import Move, parse_history
+from tests.simulation.moves import Move, format_history, parse_history
 from tests.simulation.office import Office
 from tests.simulation.player import Player
 from tests.simulation.restoring import check_restored_copy
@@ -104,3 +104,7 @@ async def replay(office: Office, moves: list[Move], last_stage: str = "inspectio
 
 def load_history(name: str) -> list[Move]:
     return parse_history((HISTORIES / f"{name}.yaml").read_text())
+
+
+def assert_invariants_held(history: History) -> None:
+    assert history.violation is None, f"{history.violation}\n{format_history(history.moves)}"

@@ -9,10 +9,9 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.snapshot import ENTITLEMENT_SNAPSHOT
 from shared.case.loading import parse_case_event
 from shared.kernel.commands.stored_snapshots import SnapshotSchema
-from tests.simulation.history import load_history, replay
+from tests.simulation.history import assert_invariants_held, load_history, replay
 from tests.simulation.moves import Move, parse_history
 from tests.simulation.office import Office
-from tests.simulation.test_simulation import assert_invariants_held
 
 pytestmark = pytest.mark.server
 
@@ -56,7 +55,9 @@ async def test_shortcuts_change_no_event(office: Office, monkeypatch: pytest.Mon
         *("case without settled payments", "snapshot of entitlement", "snapshot of payment-outcomes"),
     }
     assert office.system.shortcuts["payment_review"] == 2
-    assert office.system.shortcuts["journal"] == 2 + 3  # The first two payments and the first report write other events too.
+    assert (
+        office.system.shortcuts["journal"] == 2 + 3
+    )  # The first two payments and the first report write other events too.
     events = await list_published_events(office)
 
     monkeypatch.setattr("shared.kernel.commands.unit_of_work.UnitOfWork.select_unread_subjects", lambda *_: [])

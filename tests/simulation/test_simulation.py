@@ -10,9 +10,9 @@ from services.commission.benefits.entitlement.chain import BenefitChain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.decisions.determination import handlers as determination
 from services.commission.decisions.determination.refusals import DepartureCannotBeConfirmed
-from tests.simulation.history import HISTORIES, History, load_history, play_seed, replay
+from tests.simulation.history import HISTORIES, assert_invariants_held, load_history, play_seed, replay
 from tests.simulation.model.law import add_months
-from tests.simulation.moves import Move, format_history
+from tests.simulation.moves import Move
 from tests.simulation.office import Office
 from tests.simulation.player import Player
 from tests.simulation.shrinking import Shrinker
@@ -41,10 +41,6 @@ pytestmark = pytest.mark.server
 
 def list_events(office: Office) -> list[tuple[object, ...]]:
     return [(row.id, row.type, row.stream, row.version) for row in office.system.network.published]
-
-
-def assert_invariants_held(history: History) -> None:
-    assert history.violation is None, f"{history.violation}\n{format_history(history.moves)}"
 
 
 @pytest.mark.parametrize("name", sorted(path.stem for path in HISTORIES.glob("*.yaml")))

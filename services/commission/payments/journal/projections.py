@@ -1,15 +1,18 @@
 """The journal's tables: its entries, their totals, and the chains that an official has to settle."""
 
-from collections.abc import Collection
+from collections import defaultdict
+from collections.abc import Collection, Mapping
 from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from services.commission.payments.journal.entries import Entry, Figure, Total
+from services.commission.payments.journal.entries import WITHHOLDING_GROUND, Entry, Figure, Total
+from services.commission.payments.journal.sources import FIRST_APPLICATION_SQL
 from shared.calendar.deadline import add_months
 from shared.kernel.postgres.pool import DbConnection, DbPoolOrConnection
 from shared.kernel.projections.projection import SELECT_VALID_UUIDS_SQL
 from shared.kernel.projections.sequential import SequentialTables
+from shared.kernel.store.event_store import EventRow
 
 JOURNAL_NAME = "journal"
 JOURNAL_VERSION = 5
@@ -110,6 +113,24 @@ COMMITTED_SUM_SQL = """select coalesce(sum(sum), 0) from views.journal
   where subject = any($1::text[]) and kind = 'committed'"""
 SENT_SUMS_SQL = """select subject, key, payment, sum(sum) from views.journal
   where subject = any($1::text[]) and kind = 'sent' group by 1, 2, 3"""
+FUNDS_SQL = f"""select last.*, funds.* from unnest((select $1::text[]), (select $2::bigint[])) new(key, position), lateral (
+  select year as fund_year, is_budgeted as is_fund_budgeted,
+    sum(sum) filter (where kind = 'committed') - coalesce(sum(sum) filter (where kind = 'sent'), 0) as due,
+    sum(case kind when 'sent' then sum when 'paid' then -sum else 0 end) as unconfirmed,
+    bool_and(position < new.position and ground is distinct from '{WITHHOLDING_GROUND}'
+      and (kind = 'committed' or kind in ('sent', 'paid') and sum > 0)) as is_plain
+  from views.journal where subject = new.key group by 1, 2
+) funds, lateral (
+  select *, count(*) filter (where kind = 'sent') over same as parts, bool_or(kind = 'paid') over same as is_confirmed
+  from views.journal where subject = new.key and payment is not null window same as (partition by payment)
+  order by payment desc, kind desc limit 1
+) last where last.application::text = new.key and last.kind = 'sent' and last.order_path is not null
+  and last.source = (select id from events where stream = 'entitlement:' || new.key and position <> new.position
+    order by version desc limit 1)
+  and not exists(select from views.journal_findings where subject = new.key)
+  and not exists(select from held where reader = '{JOURNAL_NAME}' and subject = new.key)
+  and not exists(select from events where type = 'ApplicationRegistered' and {FIRST_APPLICATION_SQL} = new.key)
+order by fund_year"""
 
 SortKey = tuple[date, int, UUID]
 
@@ -127,6 +148,14 @@ class EntryFilter(NamedTuple):
 async def replace_rows(connection: DbConnection, subjects: list[str], json_rows: str) -> None:
     """Replace these subjects' findings and their entries that are not kept, and adjust the totals by the difference."""
     await connection.execute(REPLACE_ROWS_SQL, subjects, json_rows)
+
+
+async def load_funds(database: DbPoolOrConnection, positions: Mapping[str, int]) -> dict[str, list[EventRow]]:
+    """Return each benefit's funds with the entry of its last payment, if only the event at its position followed it."""
+    funds = defaultdict[str, list[EventRow]](list)
+    for fund in await database.fetch(FUNDS_SQL, list(positions), list(positions.values())):
+        funds[fund["subject"]].append(fund)
+    return funds
 
 
 async def find_subjects_of_payees(database: DbPoolOrConnection, persons: Collection[str]) -> set[str]:

@@ -3,25 +3,21 @@
 This holds for a benefit that has no successor and no finding, and has only been granted, recalculated and paid.
 """
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Collection, Mapping
 from decimal import Decimal
 from typing import Any
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.monthly_sums import total
-from services.commission.payments.journal.entries import WITHHOLDING_GROUND, Entry
+from services.commission.payments.journal.entries import Entry
 from services.commission.payments.journal.posting import Fund, build_entry, describe_event
-from services.commission.payments.journal.projections import JOURNAL_NAME
-from services.commission.payments.journal.sources import (
-    FIRST_APPLICATION_SQL,
-    Step,
-    get_touched_name,
-    parse_event,
-)
+from services.commission.payments.journal.projections import JOURNAL_NAME, load_funds
+from services.commission.payments.journal.sources import Step, get_touched_name, parse_event
 from services.commission.payments.outcome.domain import PaymentOutcomes
 from shared.case.loading import load_regulation_editions
 from shared.contracts.intake import ApplicantErased
+from shared.kernel.commands.aggregate import Aggregate
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.fold import serialize_rows
 from shared.kernel.projections.shortcut import leave_to_fold_on_error
@@ -29,27 +25,11 @@ from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.subscription import SubscriptionBatch
 from shared.procedure.editions import PublishedEdition
 
-AGGREGATE_BY_EVENT_TYPE = {"entitlement.paid": Entitlement, "payment-outcomes.reported": PaymentOutcomes}
+AGGREGATE_BY_EVENT_TYPE: Mapping[str, type[Aggregate]] = {
+    "entitlement.paid": Entitlement,
+    "payment-outcomes.reported": PaymentOutcomes,
+}
 COPIED_COLUMNS = ("provider", "procedure", "edition", "benefit", "chain", "application", "key", "payee")
-FUNDS_SQL = f"""select last.*, funds.* from unnest((select $1::text[]), (select $2::bigint[])) new(key, position), lateral (
-  select year as fund_year, is_budgeted as is_fund_budgeted,
-    sum(sum) filter (where kind = 'committed') - coalesce(sum(sum) filter (where kind = 'sent'), 0) as due,
-    sum(case kind when 'sent' then sum when 'paid' then -sum else 0 end) as unconfirmed,
-    bool_and(position < new.position and ground is distinct from '{WITHHOLDING_GROUND}'
-      and (kind = 'committed' or kind in ('sent', 'paid') and sum > 0)) as is_plain
-  from views.journal where subject = new.key group by 1, 2
-) funds, lateral (
-  select *, count(*) filter (where kind = 'sent') over same as parts, bool_or(kind = 'paid') over same as is_confirmed
-  from views.journal where subject = new.key and payment is not null window same as (partition by payment)
-  order by payment desc, kind desc limit 1
-) last where last.application::text = new.key and last.kind = 'sent' and last.order_path is not null
-  and last.source = (select id from events where stream = 'entitlement:' || new.key and position <> new.position
-    order by version desc limit 1)
-  and not exists(select from views.journal_findings where subject = new.key)
-  and not exists(select from held where reader = '{JOURNAL_NAME}' and subject = new.key)
-  and not exists(select from events where type = 'ApplicationRegistered' and {FIRST_APPLICATION_SQL} = new.key)
-order by fund_year"""
-"""Returns a row for each fund of a benefit, with the entry of its last payment, if nothing has changed it since."""
 
 
 async def post_steady_payments(
@@ -60,13 +40,14 @@ async def post_steady_payments(
     rows = {
         name: row
         for row in batch.rows
-        if row.type in AGGREGATE_BY_EVENT_TYPE and (name := get_touched_name(row)) in subjects and counts[name] == 1
+        if row.type in AGGREGATE_BY_EVENT_TYPE
+        and (name := get_touched_name(row))
+        and name in subjects
+        and counts[name] == 1
     }
     if not rows or any(row.type == ApplicantErased.name() for row in batch.rows):
         return {}
-    funds = defaultdict[str, list[EventRow]](list)
-    for fund in await node.store.pool.fetch(FUNDS_SQL, list(rows), [row.position for row in rows.values()]):
-        funds[fund["subject"]].append(fund)
+    funds = await load_funds(node.store.pool, {subject: row.position for subject, row in rows.items()})
     keys = await node.vault.load_keys(own[0]["payee"] for own in funds.values())
     editions = await load_regulation_editions(node.store, {own[0]["edition"] for own in funds.values()})
     posted = {}

@@ -78,7 +78,7 @@ class FeedBuilder:
         row_version, folded = await projections.read_feed_progress_of_subjects(self.store, batch.after, list(newest))
         subjects = [subject for subject, position in newest.items() if position > folded.get(subject, START_POSITION)]
         with trace_recent_events(projections.FEED_NAME, batch.rows):
-            results = []
+            results: list[FeedRowsResult] = []
             waiting = {held.subject for held in holds}
             for chunk in split_into_chunks(subjects):
                 appended = await self._append_steady_payments(batch, set(chunk) - waiting, folded)
