@@ -202,13 +202,15 @@ class Case:
         assert not self.lacks_settled_payments, "the case was loaded without its settled payments"
 
     def copy(self) -> "Case":
-        copy = object.__new__(Case)
+        copy = object.__new__(type(self))
         copy.__dict__ = {**vars(self), "events": self.events.copy()}
         return copy
 
     def copy_with_events(self, events: Iterable[CaseEvent]) -> "Case":
         """Return a copy of the case that contains only these events."""
-        return Case(self.service, self.subject, events, self.registered, self.published)
+        copy = Case(self.service, self.subject, events, self.registered, self.published)
+        copy.lacks_settled_payments = self.lacks_settled_payments
+        return copy
 
     # -- the procedure's definition
 

@@ -13,6 +13,7 @@ from shared.case.loading import blank_sensitive_fields_if_erased, load_regulatio
 from shared.case.progress import CaseProgress
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import AnyRegistered, RegistrationCorrected
+from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetailsChanged
 from shared.contracts.topics import collect_event_names
 from shared.kernel.commands.cache import find_person_ids_in_events
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -20,6 +21,8 @@ from shared.kernel.store.read_sql import READ_EVENTS_BY_SUBJECT_SQL
 
 READ_EXCERPTS_SQL = f"{READ_EVENTS_BY_SUBJECT_SQL} and type = any((select $2::text[])::text[])"
 CaseEventTypes = tuple[type[CaseFact], ...]
+PAYEE_EVENT_TYPES = (ApplicantDetailsGiven, PaymentDetailsChanged)
+"""The event types that say how the applicant is paid."""
 
 
 class CaseExcerpt(Case):

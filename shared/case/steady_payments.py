@@ -50,6 +50,9 @@ RECENT_EVENTS_SQL = f"""select found.* from unnest((select $1::text[])) cases(id
 ) found"""
 """Reads a case's registration, its last payment before a position, and all that was recorded since that payment.
 
+Each recent event has its stream's `earlier_version`, and the registration has none. An event that was recorded before
+the payment but arrived after it is left out: it was folded on arrival, and commission paid with or without it.
+
 It walks each stream backwards by the primary key, so its cost does not grow with the case. The inner limits and
 offsets keep the planner from reading other indexes as well.
 """
@@ -154,9 +157,7 @@ def _only_continues_payments(steady: SteadyPayments) -> bool:
         elif not is_pay_list_confirmation(row):
             return False
         elif row in steady.new and from_json(row.data).get("payment") != steady.parse_payment(paid).payment:
-            return (
-                False  # The late confirmation of an earlier payment is folded, but does not disturb the next payment.
-            )
+            return False  # It confirms an earlier payment. Once folded, it does not disturb the next one.
         messages.add(row.id)
     return True
 

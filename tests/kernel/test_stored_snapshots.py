@@ -1,10 +1,12 @@
 """Bulk work starts from a stored snapshot, but never from one that an erasure, a restore or an upgrade has outdated."""
 
 from dataclasses import replace
+from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
 
+from shared.case.erasure import when_a_person_is_erased_then_remove_their_documents
 from shared.contracts.personal import Personal
 from shared.kernel.checks.snapshots import compare_snapshots_with_events
 from shared.kernel.commands.chunks import iter_releasing_chunks
@@ -85,6 +87,8 @@ async def test_snapshot_is_unreadable_after_an_erasure(store, vault, person):
     await vault.delete_key(person)
     loan = await load_in_bulk(store, vault)
     assert (loan.days, loan.borrower.text) == (21, None)
+    await when_a_person_is_erased_then_remove_their_documents(begin_loan_work(store, vault), Mock(subject=str(person)))
+    assert await store.pool.fetchval("select count(*) from snapshots") == 0
 
 
 async def test_aggregate_with_two_peoples_data_gets_no_snapshot(store, vault, person):

@@ -21,12 +21,13 @@ UNKNOWN_ADDRESS = "nobody@example.kz"
 class MailServer:
     """`state` is `accepts`, `refuses` or `away`. Until a move sets it, the mail loop does not run.
 
-    `accepted` has the day on which each message was accepted, by its id.
+    `accepted` has the day on which each message was accepted, by its id, and `texts` what they said.
     """
 
     world: World
     state: str = ""
     accepted: dict[str, date] = field(default_factory=dict)
+    texts: list[str] = field(default_factory=list)
 
     async def run_mail_loop(self) -> None:
         system = self.world.office.system
@@ -45,4 +46,5 @@ class MailServer:
     def _receive(self, mail: EmailMessage, to_addrs: list[str]) -> None:
         if self.state == "refuses" or to_addrs != [WORKING_ADDRESS]:
             raise SMTPRecipientsRefused({to_addrs[0]: (550, b"5.1.1 Unknown user")})
+        self.texts.append(mail.get_body(["plain"]).get_content())
         self.accepted.setdefault(mail["Message-ID"].strip("<").partition("@")[0], self.world.today)

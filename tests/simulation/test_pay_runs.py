@@ -7,9 +7,11 @@ import pytest
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.snapshot import ENTITLEMENT_SNAPSHOT
+from services.commission.payments.journal import subscription
 from shared.case.loading import parse_case_event
+from shared.contracts.commission import PaymentMade
 from shared.kernel.commands.stored_snapshots import SnapshotSchema
-from tests.simulation.history import assert_invariants_held, load_history, replay
+from tests.simulation.history import History, assert_invariants_held, load_history, replay
 from tests.simulation.moves import Move, parse_history
 from tests.simulation.office import Office
 
@@ -17,11 +19,23 @@ pytestmark = pytest.mark.server
 
 MONTHS = load_history("benefit-is-paid-month-after-month")
 SECOND_REPORT = MONTHS.index(Move("bank", nth=1, enter={"outcome": "paid"}))
+NEXT_MONTH = parse_history("""
+- {do: wait, enter: {days: 33}}
+- {do: draw-pay-list, at: payments}
+- {do: confirm-request, by: colleague, at: request 1}
+- {do: bank, nth: -1, enter: {outcome: paid}}""")
+IMPORT = """
+- do: take-over
+  enter: {of: direct, number: person-1, iban: account-7, kind: benefit, benefit: taught-at-home, sum: '4325',
+    decided_on: '2026-03-20', paid_through: '2026-08-01'}
+  name: A"""
 MOVES_BETWEEN_LISTS = {
     "return": """
 - {do: bank, nth: 0, enter: {outcome: returned}}
 - {do: name-account, at: benefit A, enter: {iban: account-5}}""",
-    "stop": "- {do: stop-payments, at: benefit A, enter: {ground: moved-away, since: day+0}}",
+    "stop": """
+- {do: stop-payments, at: benefit A, enter: {ground: moved-away, since: day+0}}
+- {do: take-stop-back, at: benefit A, enter: {ground: moved-away}}""",
     "new account": "- {do: name-account, at: benefit A, enter: {iban: account-5}}",
     "another executor": "- {do: wait, enter: {days: 30}}\n- {do: draw-pay-list, by: colleague, at: payments}",
     "corrected index": "- {do: mci, enter: {of: direct, tenge: '5000'}}",
@@ -32,15 +46,15 @@ MOVES_BETWEEN_LISTS = {
 }
 
 
-async def list_published_events(office: Office) -> list[object]:
-    rows = [row for row in office.system.network.published if row.type.startswith(("Pay", "Notice"))]
+async def describe_payments(history: History) -> list[object]:
+    """Return the decrypted events about payments, the lines that the bank got, and the e-mails."""
+    player, office = history.player, history.player.world.office
+    rows = [row for row in office.system.network.published if row.type.startswith("Pay")]
     keys = await office.system.nodes["commission"].vault.load_keys_to_decrypt_texts(row.data for row in rows)
-    events = (parse_case_event(row, keys) for row in rows)
-    return [
-        {name: value for name, value in event.body if name not in ("message", "to") and event.source == "commission"}
-        for event in events
-        if event
-    ]
+    bodies = [event.body for row in rows if (event := parse_case_event(row, keys))]
+    events = [dict(body, to=body.to.iban.text) if isinstance(body, PaymentMade) else dict(body) for body in bodies]
+    lines = [(await office.find("treasury", transfer.order))["items"] for transfer in player.bank.transfers]
+    return [events, lines, player.mail.texts]
 
 
 async def test_shortcuts_change_no_event(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -48,33 +62,58 @@ async def test_shortcuts_change_no_event(office: Office, monkeypatch: pytest.Mon
     history = await replay(office, MONTHS, "moves")
     assert_invariants_held(history)
     assert history.moves == MONTHS
-    assert set(+office.system.shortcuts) == {
+    taken = +office.system.shortcuts
+    assert set(taken) >= {
         *("register", "applications", "feed"),
         *("docket", "call_applications", "entitlements", "payment_review", "journal"),
         *("cabinet", "queue", "expiring", "undelivered", "mail"),
-        *("case without settled payments", "snapshot of entitlement", "snapshot of payment-outcomes"),
+        *("part of a case for payer", "part of a case for system", "snapshot of payment-outcomes for payer"),
     }
-    assert office.system.shortcuts["payment_review"] == 2
-    assert (
-        office.system.shortcuts["journal"] == 2 + 3
-    )  # The first two payments and the first report write other events too.
-    events = await list_published_events(office)
+    assert (taken["part of a case for executor"], taken["snapshot of entitlement for executor"]) == (3, 3)
+    assert taken["payment_review"] == 2
+    assert taken["journal"] == 2 + 3  # The first two payments and the first report write other events too.
+    described = await describe_payments(history)
 
     monkeypatch.setattr("shared.kernel.commands.unit_of_work.UnitOfWork.select_unread_subjects", lambda *_: [])
     monkeypatch.setattr("shared.kernel.commands.stored_snapshots.SnapshotStore.fetch", AsyncMock(return_value=[]))
-    await replay(office, MONTHS, "moves")
-    assert not any(name.startswith(("case", "snapshot")) for name in +office.system.shortcuts)
-    assert await list_published_events(office) == events
+    history = await replay(office, MONTHS, "moves")
+    assert not any(name.startswith(("part", "snapshot")) for name in +office.system.shortcuts)
+    assert await describe_payments(history) == described
 
 
 @pytest.mark.parametrize("name", MOVES_BETWEEN_LISTS)
 async def test_rows_stay_right_after_an_event_between_two_lists(office: Office, name: str) -> None:
     between = parse_history(MOVES_BETWEEN_LISTS[name])
-    confirmation = Move("confirm-request", by="colleague", at="request 1")
-    later = (one for move in MONTHS[SECOND_REPORT + 1 :] for one in (move, confirmation))
-    history = await replay(office, [*MONTHS[: SECOND_REPORT + 1], *between, *later], "moves")
+    history = await replay(office, [*MONTHS[: SECOND_REPORT + 1], *between, *NEXT_MONTH * 2], "moves")
     assert_invariants_held(history)
-    assert all(move in history.moves for move in between)
+    later = history.moves[SECOND_REPORT + 1 :]
+    assert later[: len(between)] == between
+    assert "bank" in {move.do for move in later[len(between) :]}
+
+
+async def test_imported_benefit_takes_the_shortcuts(office: Office) -> None:
+    history = await replay(office, [*parse_history(IMPORT), *MONTHS[5:]], "moves")
+    assert_invariants_held(history)
+    assert office.system.shortcuts["part of a case for executor"] > 0
+
+
+async def test_journal_appends_no_entry_that_a_retry_has_posted(
+    office: Office, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    history = await replay(office, MONTHS[:SECOND_REPORT], "moves")
+    post, retried = subscription.post_steady_payments, []
+
+    async def retry_meanwhile(node, batch, subjects):
+        posted = await post(node, batch, subjects)
+        for subject in posted:
+            retried.append(await subscription.get_journal(node).retry(subject))
+        return posted
+
+    monkeypatch.setattr(subscription, "post_steady_payments", retry_meanwhile)
+    assert await history.player.bank.report(1, "paid")
+    await office.system.settle()
+    pool = office.system.nodes["commission"].store.pool
+    assert (len(retried), await pool.fetchval("select count(*) from views.journal where kind = 'paid'")) == (1, 2)
 
 
 async def test_rows_stay_right_if_copies_come_late(office: Office) -> None:

@@ -48,7 +48,7 @@ def build_pending_mail_rows(subject: str, rows: list[EventRow], context: Project
 
 
 def update_mail_about_payments(rows: ReadModelRows, steady: SteadyPayments) -> ReadModelRows | None:
-    """A payment is e-mailed if the previous one was, or is still to be. An annulled case has no messages, for example."""
+    """A payment is e-mailed if the previous one was, or is still to be. Otherwise the fold decides."""
     bodies = (steady.parse(row).body for row in (*steady.earlier, *steady.new))
     finished = {str(body.message) for body in bodies if isinstance(body, NoticeDelivered | NoticeNotDelivered)}
     pending = {row["message"]: row for row in rows}

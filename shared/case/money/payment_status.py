@@ -91,6 +91,7 @@ def calculate_payment_status(case: Case, gives: Giving) -> Standing:
     changes = [by_version[version] for version in sorted(by_version)]
     if changes and changes[-1].standing:
         return changes[-1].standing
+    case.require_all_payments()
     sums = get_granted_sum_by_month(gives)
     granted = Standing(due=tuple(sums), sums=tuple(map(str, sums.values())), owed=ZERO_TENGE, repaid=ZERO_TENGE)
     return replay_events_without_standing(granted, changes) if changes else granted

@@ -142,11 +142,13 @@ class SnapshotStore:
     def unseal(self, stored: SealedSnapshot, keys: KeyRing) -> AggregateSnapshot | None:
         """Return None if the person was erased, or if the row was damaged or belongs to another stream."""
         schema = self.find_schema(stored.stream)
-        with suppress(ValueError):
+        try:
             text = keys.open(stored.person, stored.sealed)
             if schema and text and (aggregate := schema.deserialize(text)).id == stored.stream:
                 own_key = keys.select_keys_for_persons([stored.person])
                 return AggregateSnapshot(aggregate, stored.event, {stored.person}, own_key)
+        except ValueError as error:
+            log_failure("snapshot-failed", error, kind=stored.stream.partition(":")[0])
         return None
 
 

@@ -458,10 +458,11 @@ class UnitOfWork:
         assert self.read_scope is None, "a unit of work with shared reads cannot commit"
         await documents.store_documents(self.store.pool, self._keys, self._pending_documents)
         cacheable = [aggregate for aggregate in self._aggregates.values() if aggregate and aggregate.is_cached]
+        hint = PrefetchHint() if self.gives_way else self._prefetch_hint  # Long work reads each chunk in its own way.
         for stream in filter(
             None, (self._first_stream, *(a.id for a in cacheable if a.id not in self._prefetch_hint.streams))
         ):
-            self.store.prefetch_hints.remember_prefetch_hint(stream, self._prefetch_hint)
+            self.store.prefetch_hints.remember_prefetch_hint(stream, hint)
         if self.pending_rows or idempotency_record or self._security_entries:
             await self.store.append(self.build_append_batch(idempotency_record))
         for signal in self._change_signals:

@@ -6,12 +6,12 @@ definition of every row: rebuilding and `verify` take no shortcut.
 Why: docs/decisions/0050-append-steady-payments.md
 """
 
+import json
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from decimal import Decimal
 from typing import Any
-
-from pydantic_core import from_json
 
 from shared.kernel.projections.fold import JsonRows, serialize_rows
 from shared.kernel.store.event_store import EventRow, EventStore
@@ -33,7 +33,10 @@ A fold reads all stored events, so the rows may include these events already. Do
 
 
 def keep_rows(rows: list[dict[str, Any]], _: object) -> list[dict[str, Any]]:
-    """The `on_steady` of a read model that steady events never change. Its rows are not even read."""
+    """The `on_steady` of a read model that steady events never change. Its rows are not even read.
+
+    Use `ignores` instead if the event's type alone shows that.
+    """
     return rows
 
 
@@ -55,7 +58,7 @@ async def take_shortcuts(store: EventStore, view: str, update: RowsUpdate, stead
     found = await store.pool.fetch(SELECT_STORED_ROWS_SQL.format(view=view), view, list(steady))
     taken = Shortcuts(checkpoint_version=found[0]["checkpoint_version"])
     for subject, events in steady.items():
-        stored = [from_json(one["row"]) for one in found if one["subject"] == subject]
+        stored = [json.loads(one["row"], parse_float=Decimal) for one in found if one["subject"] == subject]
         with leave_to_fold_on_error(view):
             if (updated := update(stored, events)) is not None:
                 if updated != stored:

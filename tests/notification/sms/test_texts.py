@@ -80,3 +80,12 @@ def test_import_causes_no_sms(sent_at: str, is_excluded: bool) -> None:
     story.registered = story.registered.model_copy(update={"takeover": takeover})
     reminder = {"id": str(uuid4()), "template": "benefit-ends", "at": local_time(sent_at).isoformat()}
     assert is_excluded_from_sms(story.case, reminder) is is_excluded
+
+
+@pytest.mark.parametrize(
+    "template", ["payment-made", "payment-in-cash", "payment-recorded", "payment-confirmed", "grant-paid"]
+)
+def test_monthly_payment_has_no_sms(template):
+    """The read model of SMS keeps its rows for a steady payment."""
+    assert template in load_built_in_messages()
+    assert not has_sms_text(template)

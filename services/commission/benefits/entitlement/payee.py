@@ -12,13 +12,10 @@ from shared.case.money.payment_details import PaymentHoldReason, get_payment_det
 from shared.case.money.payment_status import is_granted_in_kind
 from shared.case.people.address import get_applicant_address
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER
-from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged
+from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChanged
 from shared.contracts.personal import Personal
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
-
-PAYEE_EVENT_TYPES = (ApplicantDetailsGiven, PaymentDetailsChanged)
-"""The event types that say how the applicant is paid."""
 
 
 class Payee(NamedTuple):

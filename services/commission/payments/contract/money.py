@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
-from services.commission.benefits.entitlement.payee import PAYEE_EVENT_TYPES
 from services.commission.benefits.grant_budget.budget import record_grants_in_budgets, record_moved_money_in_budgets
 from services.commission.contract.account import find_account_in_requisites
 from services.commission.contract.domain import GrantContract, contract_stream_id
@@ -14,7 +13,7 @@ from services.commission.payments.contract.balance import ContractBalance, Order
 from services.commission.payments.outcome.domain import PaymentOutcomes
 from shared.case.case import Case
 from shared.case.disputes.complaints import DEBT_DISPUTE_EVENT_TYPES
-from shared.case.excerpts import load_case_excerpts
+from shared.case.excerpts import PAYEE_EVENT_TYPES, load_case_excerpts
 from shared.case.loading import load_case
 from shared.case.money.payment_details import get_payment_details_filed_with_application
 from shared.contracts.money import MoneyMovement

@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.payee import PAYEE_EVENT_TYPES, get_applicant_name, get_payee
+from services.commission.benefits.entitlement.payee import get_applicant_name, get_payee
 from services.commission.benefits.entitlement.stop_rules import find_stop_ground
 from services.commission.benefits.recipient_list.shares import load_recipient_list_payment
 from services.commission.payments.journal.entries import ACCOUNTS_BY_KIND, WITHHOLDING_GROUND, Entry, Figure
@@ -14,7 +14,7 @@ from services.commission.payments.journal.schemas import JournalEntry
 from services.commission.payments.journal.statement import get_benefit_title, load_procedures
 from services.commission.payments.order.recipient_lists import LINE_SOURCE_EVENT_TYPES, load_line_source
 from shared.case.case import Case
-from shared.case.excerpts import load_case_excerpts
+from shared.case.excerpts import PAYEE_EVENT_TYPES, load_case_excerpts
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
 from shared.case.takeover import get_old_grant
 from shared.contracts.payment_orders import ORDERS_PATH

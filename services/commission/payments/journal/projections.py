@@ -131,6 +131,8 @@ FUNDS_SQL = f"""select last.*, funds.* from unnest((select $1::text[]), (select 
   and not exists(select from held where reader = '{JOURNAL_NAME}' and subject = new.key)
   and not exists(select from events where type = 'ApplicationRegistered' and {FIRST_APPLICATION_SQL} = new.key)
 order by fund_year"""
+HAS_ENTRIES_SQL = """select exists(select from views.journal join json_populate_recordset(null::views.journal, $1::json) new
+  using (subject, id))"""
 
 SortKey = tuple[date, int, UUID]
 
@@ -156,6 +158,10 @@ async def load_funds(database: DbPoolOrConnection, positions: Mapping[str, int])
     for fund in await database.fetch(FUNDS_SQL, list(positions), list(positions.values())):
         funds[fund["subject"]].append(fund)
     return funds
+
+
+async def has_any_entry(connection: DbConnection, json_rows: Collection[str]) -> bool:
+    return bool(json_rows and await connection.fetchval(HAS_ENTRIES_SQL, f"[{','.join(json_rows)}]"))
 
 
 async def find_subjects_of_payees(database: DbPoolOrConnection, persons: Collection[str]) -> set[str]:

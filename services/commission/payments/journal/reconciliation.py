@@ -4,6 +4,7 @@ import asyncio
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from decimal import Decimal
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -37,6 +38,7 @@ from shared.contracts.people import ListRecalculated, PeopleGranted, PeoplePropo
 from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.commands.chunks import iter_releasing_chunks
+from shared.kernel.commands.stored_snapshots import NO_SNAPSHOTS
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import READ_STREAM_SQL, EventRow
@@ -267,8 +269,8 @@ async def compare_with_contracts(node: ServiceNode, streams: list[str]) -> list[
 
 
 async def _begin_reading(node: ServiceNode) -> UnitOfWork:
-    """A check also runs after an incomplete restore, which refuses an ordinary unit of work."""
-    return UnitOfWork(node.store, node.service, node.vault, await node.clock.now())
+    """A check also runs after an incomplete restore, which refuses an ordinary unit of work. It trusts no snapshot."""
+    return UnitOfWork(node.store, replace(node.service, snapshots=NO_SNAPSHOTS), node.vault, await node.clock.now())
 
 
 async def _compare_with_sent_entries(node: ServiceNode, payments: Sequence[OrderedPayment]) -> list[ConsistencyProblem]:

@@ -63,7 +63,7 @@ async def post_steady_payments(
 
 
 def _post_payment(step: Step, funds: list[EventRow], editions: Mapping[str, PublishedEdition]) -> Entry | None:
-    """Several funds are used in order, and each pays for its own year. A payment that fits only one rule is replayed."""
+    """With several funds, the first one with money due must be that of the paid months' year."""
     event, last = step.event, funds[0]
     fund = next((fund for fund in funds if fund["due"]), None)
     if not (event.order and event.sums and fund) or event.refunds or total(event.sums) > fund["due"]:

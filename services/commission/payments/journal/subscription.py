@@ -121,7 +121,7 @@ class Journal:
             posted.subjects.extend(folded.subjects)
             posted.json_rows.extend(folded.json_rows)
             posted.holds.extend([await self._keep_totals_if_erased(sources, hold) for hold in folded.holds])
-        write = partial(_write, batch, posted) if subjects else None
+        write = partial(_write, batch, posted, appended.values()) if subjects else None
         await commit_handler_results_and_checkpoint(self.store, batch, write, writes_events=False)
 
     async def _are_stored_entries_right(self, batch: SubscriptionBatch, subjects: Collection[str]) -> bool:
@@ -146,9 +146,13 @@ class Journal:
         return hold
 
 
-async def _write(batch: SubscriptionBatch, folded: Folded, connection: DbConnection) -> None:
-    """Lock the checkpoint first, so that a second worker or a rebuild cannot change the same rows meanwhile."""
-    if not await connection.fetchrow(LOCK_CHECKPOINT_SQL, *batch.after):
+async def _write(batch: SubscriptionBatch, folded: Folded, appended: Collection[str], connection: DbConnection) -> None:
+    """Lock the checkpoint first, so that a second worker or a rebuild cannot change the same rows meanwhile.
+
+    A retry leaves the checkpoint where it is, and its fold may have posted an `appended` entry already.
+    """
+    is_unmoved = await connection.fetchrow(LOCK_CHECKPOINT_SQL, *batch.after)
+    if not is_unmoved or await projections.has_any_entry(connection, appended):
         raise CheckpointMovedByAnotherWorker
     await projections.replace_rows(connection, folded.subjects, folded.json)
     if batch.has_held_events:

@@ -12,7 +12,6 @@ from services.commission.benefits.confirmation.handlers import load_confirmation
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payee import (
-    PAYEE_EVENT_TYPES,
     blank_entitlement_if_payee_erased,
     find_reason_payment_cannot_be_sent,
     get_payee,
@@ -29,7 +28,7 @@ from services.commission.payments.payment.replaced_lines import (
 )
 from shared.calendar.reason import DeadlineReason
 from shared.case.case import Case
-from shared.case.excerpts import load_case_excerpts
+from shared.case.excerpts import PAYEE_EVENT_TYPES, load_case_excerpts
 from shared.case.money.benefit_texts import describe_benefit
 from shared.case.money.carry_out import PaymentDueResponse
 from shared.case.money.payment_details import PaymentHoldReason

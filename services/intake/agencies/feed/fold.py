@@ -119,7 +119,7 @@ def compute_subject_feed_rows(task: FeedRowsComputationInput, context: Projectio
 
 
 def append_steady_payments(steady: SteadyPayments) -> FeedRowsResult:
-    """Compute the rows of a case's steady events. None of its earlier events may wait, so the case has ended."""
+    """Compute the rows of a case's steady events. The caller has checked that none of its earlier events waits."""
     confirmations = [row for row in steady.new if row.type == PaymentConfirmed.name()]
     builder = CaseFeedEntryBuilder(steady.excerpt, []) if confirmations else None
     placed = [
