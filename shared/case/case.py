@@ -69,6 +69,9 @@ class Case:
     `registered` is the registration event, which holds the application's number and provider.
     """
 
+    lacks_settled_payments = False
+    """See `settled_payments.py`."""
+
     def __init__(
         self,
         service: str,
@@ -194,14 +197,20 @@ class Case:
             self.events[event_id] = CaseEvent(event_id, self.service, version, event.name(), event)
             self.calculated = CalculatedFromEvents()
 
+    def require_all_payments(self) -> None:
+        """Call this before adding up or listing a benefit's payments."""
+        assert not self.lacks_settled_payments, "the case was loaded without its settled payments"
+
     def copy(self) -> "Case":
-        copy = object.__new__(Case)
+        copy = object.__new__(type(self))
         copy.__dict__ = {**vars(self), "events": self.events.copy()}
         return copy
 
     def copy_with_events(self, events: Iterable[CaseEvent]) -> "Case":
         """Return a copy of the case that contains only these events."""
-        return Case(self.service, self.subject, events, self.registered, self.published)
+        copy = Case(self.service, self.subject, events, self.registered, self.published)
+        copy.lacks_settled_payments = self.lacks_settled_payments
+        return copy
 
     # -- the procedure's definition
 

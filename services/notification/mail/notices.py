@@ -8,7 +8,7 @@ from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from services.notification.cabinet.documents import split_off_complaint_note
-from services.notification.cabinet.messages import build_applicant_messages
+from services.notification.cabinet.messages import find_applicant_message
 from services.notification.cabinet.next_step import describe_turn, omit_what_turn_repeats
 from services.notification.cabinet.payment_messages import claims_money
 from services.notification.cabinet.renderer import LocalisedValueRenderer
@@ -26,6 +26,7 @@ from shared.case.disputes.complaint_period import is_notice_of_decision
 from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.case.loading import load_case
 from shared.case.people.offices import load_office_details
+from shared.case.settled_payments import is_about_last_payment, load_cases_without_settled_payments
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.intake import ApplicationRefused, PasswordCodeGiven
 from shared.contracts.offices import OfficeDetailsSet
@@ -72,6 +73,8 @@ async def compose_email_to_applicant(
 
     Return None if there is no address any more.
     """
+    if await is_about_last_payment(work.store, message):
+        await load_cases_without_settled_payments(work, [application])
     case = await load_case(work, application)
     event = case.events.get(message)
     if event and isinstance(event.body, ResultCopyOrdered):
@@ -80,14 +83,14 @@ async def compose_email_to_applicant(
     address, language = await load_applicant_contact(
         work, case, event.at - NEW_EMAIL_ADDRESS_DISTRUST_PERIOD if event and is_warning else None
     )
-    content = next((m for m in build_applicant_messages(case) if m["id"] == str(message)), None)
+    content = find_applicant_message(case, message)
     if not address or content is None:
         return None
     content, remedies = split_off_complaint_note(case, content)
     remedies = await load_and_add_appeal_authority_to_texts(work, case.edition, remedies)
     turns = [
         turn
-        for turn in list_applicant_turns(case)
+        for turn in (() if case.lacks_settled_payments else list_applicant_turns(case))
         if turn.notice == message or (event and is_notice_of_decision(event))
     ]
     if turns and turns[0].notice == message:

@@ -93,6 +93,7 @@ def calculate_payment_status(case: Case, gives: Giving) -> Standing:
     changes = [by_version[version] for version in sorted(by_version)]
     if changes and changes[-1].standing:
         return changes[-1].standing
+    case.require_all_payments()
     sums = get_granted_sum_by_month(gives)
     granted = Standing(due=tuple(sums), sums=tuple(map(str, sums.values())), owed=ZERO_TENGE, repaid=ZERO_TENGE)
     return replay_events_without_standing(granted, changes) if changes else granted
@@ -143,6 +144,7 @@ def list_uncancelled_returns(case: Case) -> list[PaymentSentBack]:
 
 def list_paid_months(case: Case) -> list[date]:
     """Return the months for which money was sent or withheld in this case, unless the bank has sent it back."""
+    case.require_all_payments()
     payments = (event.body for event in case.events.values() if isinstance(event.body, PaymentMade | PaymentWithheld))
     sent = Counter(month for payment in payments for month in payment.months)
     return sorted(sent - Counter(one.month for one in list_uncancelled_returns(case)))

@@ -4,7 +4,7 @@ Why: docs/decisions/0041-derive-the-journal-from-the-aggregates.md
 """
 
 import asyncio
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from functools import partial
 
@@ -14,6 +14,7 @@ from services.commission.payments.journal.erasure import keep_totals
 from services.commission.payments.journal.fold import Folded, fold_subjects
 from services.commission.payments.journal.projections import JOURNAL_NAME, JOURNAL_TABLES
 from services.commission.payments.journal.sources import Sources, find_touched_subjects, get_touched_name, load_sources
+from services.commission.payments.journal.steady import post_steady_payments
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.commands.cache import BYPASS_CACHE
@@ -77,7 +78,9 @@ class Journal:
 
     async def retry(self, subject: str) -> None:
         checkpoint = await JOURNAL_TABLES.find_checkpoint(self.store)
-        await self._post(SubscriptionBatch([self.name], checkpoint, checkpoint, [], has_held_events=True), [subject])
+        await self._post(
+            SubscriptionBatch([self.name], checkpoint, checkpoint, [], has_held_events=True), [subject], {}
+        )
 
     async def _catch_up(self) -> bool:
         """Wait twice, because on its way the journal may write the kept totals of erased people."""
@@ -92,7 +95,7 @@ class Journal:
         for part in split_batch(batch, get_touched_name):
             subjects = await self._find_changed_subjects(part)
             with trace_recent_events(self.name, (row for row in batch.rows if row.subject in subjects)):
-                await self._post(part, subjects)
+                await self._post(part, subjects, await post_steady_payments(self.node, part, subjects))
         self.checkpoint.announce_commit()
         if not is_behind:
             await asyncio.sleep(PAUSE_BETWEEN_BATCHES_SECONDS)
@@ -107,10 +110,10 @@ class Journal:
             subjects |= {held.subject for held in holds}
         return subjects
 
-    async def _post(self, batch: SubscriptionBatch, subjects: Collection[str]) -> None:
-        """Raises CheckpointMovedByAnotherWorker."""
-        posted = Folded([], [], [])
-        for chunk in split_into_chunks(sorted(subjects)):
+    async def _post(self, batch: SubscriptionBatch, subjects: Collection[str], appended: Mapping[str, str]) -> None:
+        """Fold the subjects that have no `appended` entry. Raises CheckpointMovedByAnotherWorker."""
+        posted = Folded([], [*appended.values()], [])
+        for chunk in split_into_chunks(sorted({*subjects} - appended.keys())):
             sources = await load_sources(self.node, self.store.pool, chunk)
             if await self._are_stored_entries_right(batch, chunk):
                 sources = replace(sources, posted_until=batch.after)
@@ -118,7 +121,7 @@ class Journal:
             posted.subjects.extend(folded.subjects)
             posted.json_rows.extend(folded.json_rows)
             posted.holds.extend([await self._keep_totals_if_erased(sources, hold) for hold in folded.holds])
-        write = partial(_write, batch, posted) if subjects else None
+        write = partial(_write, batch, posted, appended.values()) if subjects else None
         await commit_handler_results_and_checkpoint(self.store, batch, write, writes_events=False)
 
     async def _are_stored_entries_right(self, batch: SubscriptionBatch, subjects: Collection[str]) -> bool:
@@ -143,9 +146,13 @@ class Journal:
         return hold
 
 
-async def _write(batch: SubscriptionBatch, folded: Folded, connection: DbConnection) -> None:
-    """Lock the checkpoint first, so that a second worker or a rebuild cannot change the same rows meanwhile."""
-    if not await connection.fetchrow(LOCK_CHECKPOINT_SQL, *batch.after):
+async def _write(batch: SubscriptionBatch, folded: Folded, appended: Collection[str], connection: DbConnection) -> None:
+    """Lock the checkpoint first, so that a second worker or a rebuild cannot change the same rows meanwhile.
+
+    A retry leaves the checkpoint where it is, and its fold may have posted an `appended` entry already.
+    """
+    is_unmoved = await connection.fetchrow(LOCK_CHECKPOINT_SQL, *batch.after)
+    if not is_unmoved or await projections.has_any_entry(connection, appended):
         raise CheckpointMovedByAnotherWorker
     await projections.replace_rows(connection, folded.subjects, folded.json)
     if batch.has_held_events:
