@@ -194,7 +194,7 @@ COMMISSION_CASES_PROJECTION = Projection(
     load_projection_context,
     project_commission_case_row,
     person_column="person",
-    fold_version=10,
+    fold_version=11,
     inputs_version=get_all_calendar_data_versions,
     ignores=is_reminder_or_benefit_payment,
 )

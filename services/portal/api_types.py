@@ -1250,17 +1250,20 @@ class WorkItem(TypedDict):
     author: str | None
     sum: str | None
     recipients: int | None
+    pay_list: int | None
     contract_task: Literal["conflict", "withheld", "due", "owed"] | None
     due: str | None
 
 
 @final
 class WorkGroup(TypedDict):
-    kind: Literal["hand-over", "message", "account-code", "account-name", "import", "import-reversal", "confirmation", "pay-list", "goods", "contract", "review"]
+    kind: Literal["hand-over", "message", "account-code", "account-name", "import", "import-reversal", "confirmation", "pay-list", "pay-list-to-send", "goods", "contract", "review", "debt"]
     count: int
     late: int
     today: int
     items: list[WorkItem]
+    is_escalated: bool
+    call: str | None
 
 
 @final
@@ -4058,6 +4061,7 @@ class RegisterRow(TypedDict):
     applicant: str | None
     address: str | None
     about: str | None
+    has_own_title: bool
     procedure: str
     unit: str | None
     channel: Literal["paper", "portal"]
@@ -4515,13 +4519,6 @@ class OwnTaskCounts(TypedDict):
 
 
 @final
-class EarliestPaymentDeadline(TypedDict):
-    provider: str
-    kind: Literal["hand-over", "message", "account-code", "account-name", "import", "import-reversal", "confirmation", "pay-list", "goods", "contract", "review"]
-    due: str
-
-
-@final
 class CurrentTasksPage(TypedDict):
     items: list[WorkQueueTaskResponse]
     next: str | None
@@ -4529,7 +4526,7 @@ class CurrentTasksPage(TypedDict):
     own: OwnTaskCounts
     groups: list[WorkGroup]
     grounds: dict[str, list[str]]
-    payment_deadlines: list[EarliestPaymentDeadline]
+    negative_reports: dict[str, list[str]]
     sitting_schedules: dict[str, RefusalScheduleResponse]
 
 
@@ -5554,7 +5551,7 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/commission/v1/contracts/{application}/money"], /, *, application: PathValue) -> ContractMoneyResponse: ...
         @overload
-        async def read(self, route: Literal["/api/commission/v1/current-work"], /, *, counts_only: QueryValue = None, after: QueryValue = None) -> CurrentCommissionWork: ...
+        async def read(self, route: Literal["/api/commission/v1/current-work"], /, *, part: QueryValue = None, counts_only: QueryValue = None, after: QueryValue = None) -> CurrentCommissionWork: ...
         @overload
         async def read(self, route: Literal["/api/commission/v1/entitlements/{entitlement}"], /, *, entitlement: PathValue) -> EntitlementResponse: ...
         @overload

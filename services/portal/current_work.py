@@ -9,9 +9,7 @@ from services.portal.api_client import none_if_forbidden_or_not_found
 from services.portal.api_types import (
     CurrentCommissionWork,
     CurrentTasksPage,
-    EarliestPaymentDeadline,
     WorkGroup,
-    WorkItem,
 )
 from services.portal.disputes.hearing_deadlines import SittingTask, add_hearing_deadlines
 from services.portal.formatting import PageFormatter
@@ -67,6 +65,10 @@ class CurrentWork:
     def count_beside_queue(self, tab: QueueTab) -> int:
         return len(self.list_sitting_tasks(tab)) + sum(group["count"] for group in self.list_groups(tab))
 
+    def count_escalated_beside_queue(self) -> int:
+        """All of this work is overdue."""
+        return sum(group["count"] for group in self.groups if group["is_escalated"])
+
     def _is_on_tab(self, due: str | None, tab: QueueTab) -> bool:
         return tab.urgency in ("", self.formatter.get_deadline_urgency(due))
 
@@ -89,7 +91,8 @@ async def fetch_current_work(
         return await none_if_forbidden_or_not_found(page) or False
 
     async def read_commission() -> CurrentCommissionWork:
-        found = read("/api/commission/v1/current-work", counts_only=counts_only, after=visit.after)
+        part = tab.api_part if tab and tab.urgency else None
+        found = read("/api/commission/v1/current-work", part=part, counts_only=counts_only, after=visit.after)
         return await fetch_if_role_allows(visit, SITTING_READER_ROLES, found) or {"sitting_tasks": [], "groups": []}
 
     async def read_intake() -> list[WorkGroup]:
@@ -100,25 +103,10 @@ async def fetch_current_work(
         none_if_service_down(read_queue()), none_if_service_down(read_commission()), none_if_service_down(read_intake())
     )
     schedules = queue["sitting_schedules"] if queue else {}
-    deadlines = queue["payment_deadlines"] if queue else []
-    formatter = visit.build_formatter()
-    of_commission = [
-        _add_deadline(group, deadlines, formatter) for group in (commission["groups"] if commission else ())
-    ]
     return CurrentWork(
         queue or None,
         [add_hearing_deadlines(task, schedules) for task in (commission["sitting_tasks"] if commission else ())],
-        [*(queue["groups"] if queue else ()), *of_commission, *(intake or ())],
+        [*(queue["groups"] if queue else ()), *(commission["groups"] if commission else ()), *(intake or ())],
         is_complete=None not in (queue, commission, intake),
-        formatter=formatter,
+        formatter=visit.build_formatter(),
     )
-
-
-def _add_deadline(group: WorkGroup, deadlines: list[EarliestPaymentDeadline], formatter: PageFormatter) -> WorkGroup:
-    """Give a pay list, or the goods to hand over, the earliest deadline of their benefits."""
-    due_by_provider = {one["provider"]: one["due"] for one in deadlines if one["kind"] == group["kind"]}
-    if not due_by_provider:
-        return group
-    items: list[WorkItem] = [{**item, "due": due_by_provider.get(item["provider"] or "")} for item in group["items"]]
-    urgencies = [formatter.get_deadline_urgency(item["due"]) for item in items]
-    return {**group, "items": items, "late": urgencies.count("late"), "today": urgencies.count("soon")}

@@ -89,6 +89,8 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
         groups=sorted(groups, key=lambda group: _get_group_sort_key(group, visit.api.now)),
         escalated_groups=_group_tasks_by_step(row for row in rows if _is_escalated_to_user(visit, row)),
         grounds=work.queue["grounds"] if work.queue else {},
+        negative_reports=work.queue["negative_reports"] if work.queue else {},
+        names_services=len({task["procedure"]["code"] for task in tasks}) > 1,
         selectable=_list_cases_selectable_for_bulk_action(visit, tasks),
         next=work.queue["next"] if work.queue else None,
         is_complete=work.is_complete,

@@ -123,6 +123,12 @@ def create_case_calculator(
 ) -> Calculator:
     """`pending` are the answers that the running command is about to store."""
     answers = {**collect_case_answers(case, entered), **(pending or {})}
-    if is_household_unknown(case):
-        answers = {path: text for path, text in answers.items() if path.partition(".")[0] != HOUSEHOLD_ROWS_CODE}
-    return Calculator(case.edition, answers, case.calendar.to_local_date(case.applied_at), decided, entered)
+    received = case.calendar.to_local_date(case.applied_at)
+    return Calculator(case.edition, drop_unknown_household(case, answers), received, decided, entered)
+
+
+def drop_unknown_household(case: Case, answers: dict[str, str]) -> dict[str, str]:
+    """A family that nobody has entered must not be calculated as one person."""
+    if not is_household_unknown(case):
+        return answers
+    return {path: text for path, text in answers.items() if path.partition(".")[0] != HOUSEHOLD_ROWS_CODE}

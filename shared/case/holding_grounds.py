@@ -10,7 +10,7 @@ from functools import partial
 
 from pydantic import BaseModel
 
-from shared.case.answers import collect_answers_by_step, is_past_last_decision
+from shared.case.answers import collect_answers_by_step, drop_unknown_household, is_past_last_decision
 from shared.case.case import Case
 from shared.case.loading import load_regulation_editions
 from shared.case.money.figures import load_entered_reference_amounts
@@ -34,6 +34,7 @@ def collect_ground_facts(case: Case) -> GroundFacts:
     answers = None
     if any(ground.when for ground in case.procedure.refusal_grounds) and not case.is_erased:
         answers = {path: text for of_step in collect_answers_by_step(case).values() for path, text in of_step.items()}
+        answers = drop_unknown_household(case, answers)
     vote = case.standing_vote if is_past_last_decision(case) else None
     return GroundFacts(
         edition=case.registered.edition,

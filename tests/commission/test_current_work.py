@@ -1,14 +1,17 @@
 """An official's work holds only what they can do now."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
 from shared.contracts.personal import derive_provider_encryption_key_id
 from tests.commission.confirmations import set_policy
 from tests.commission.contracts import win_grant
+from tests.commission.debts import pay_april
 from tests.commission.district import District
 from tests.commission.office import BOLAT, CLERK, EXECUTOR, HEAD, CommissionDriver
+from tests.commission.revocations import demand_part, withdraw_demand
+from tests.commission.treasury import Treasury, name_pay_list
 
 
 async def list_work(office: CommissionDriver, account: UUID, *fields: str) -> list[tuple[Any, ...]]:
@@ -28,6 +31,50 @@ async def test_pay_list_passes_from_the_executor_to_the_second_official(office: 
     await office.post_ok(EXECUTOR, f"{district.payments_path}/pay-lists")
     work = [await list_work(office, account) for account in (EXECUTOR, HEAD, CLERK)]
     assert work == [[], [("confirmation",)], []]
+
+
+async def test_overdue_pay_list_reaches_the_head_and_its_confirmation(office: CommissionDriver) -> None:
+    """The grant is made on Wednesday 20 April, so five working days end on the 27th."""
+    district = await District(office).set_up()
+    await district.publish_edition(False, carry_out={"term": {"working_days": 5}, "assumed": True})
+    await office.vault.create_key(derive_provider_encryption_key_id(district.code))
+    await set_policy(district, "four-eyes", on=True)
+    await district.create_grant(0)
+    due = "2016-04-27T18:30:00+06:00"
+    assert [await list_work(office, account, "due") for account in (EXECUTOR, HEAD)] == [[("pay-list", due)], []]
+    district.set_date(4, 28)
+    [group] = (await office.get_json(HEAD, "/current-work"))["groups"]
+    assert (group["kind"], group["late"], group["is_escalated"]) == ("pay-list", 1, True)
+    await office.post_ok(EXECUTOR, f"{district.payments_path}/pay-lists")
+    assert await list_work(office, HEAD, "due") == [("confirmation", due)]
+
+
+async def test_pay_list_is_work_until_it_is_downloaded_or_a_treasury_fetches_lists(office: CommissionDriver) -> None:
+    district = await District(office).set_up()
+    await district.create_grant(0)
+
+    async def draw(month: int) -> list[tuple[Any, ...]]:
+        district.set_date(month, 20)
+        await office.wait_until_processed()
+        await office.post_ok(EXECUTOR, f"{district.payments_path}/pay-lists")
+        return await list_work(office, EXECUTOR, "pay_list")
+
+    assert await draw(4) == [("pay-list-to-send", 1)]
+    await office.get_ok(EXECUTOR, f"{district.payments_path}/pay-lists/1")
+    assert await draw(5) == [("pay-list-to-send", 2)]
+    await Treasury(office, (f"{district.code}-{district.act}/help",)).read(name_pay_list(district, 2))
+    assert await draw(6) == []
+
+
+async def test_demand_is_work_once_its_day_has_passed(office: CommissionDriver) -> None:
+    district = await District(office).set_up()
+    application = await pay_april(district)
+    await demand_part(office, application, repay_by=(repay_by := office.clock.at + timedelta(days=1)))
+    assert await list_work(office, EXECUTOR) == []
+    office.clock.at = repay_by + timedelta(seconds=1)
+    assert [await list_work(office, account, "sum") for account in (EXECUTOR, HEAD)] == [[("debt", "100.00")]] * 2
+    await withdraw_demand(office, application)
+    assert await list_work(office, EXECUTOR) == []
 
 
 async def test_contract_is_work_unless_a_treasury_has_its_order(office: CommissionDriver) -> None:

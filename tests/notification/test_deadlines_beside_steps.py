@@ -241,6 +241,7 @@ def test_announced_revocation_is_the_heads_task_until_it_is_decided(granted):
     [objected] = granted.build_queue_rows()
     assert objected["shown"]["revocation_schedule"]["objections"] == 1
     assert objected["came"] > announced["came"]
+    assert objected["opens_at"] < until < announced["opens_at"]
     assert granted.run_background_work("2026-05-20 09:00") == []
 
     granted.add(RevocationDropped(happened_at=until, announcement=announcement), "intake")

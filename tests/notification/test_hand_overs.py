@@ -137,3 +137,11 @@ async def test_winner_reads_the_same_next_step_everywhere(harness, story, clerk)
     )
     unsigned = build_notice_document(await story.load_case("notification"), list_notice_ids(case)[-1], specimen=False)
     assert unsigned.values["text"]["ru"].endswith(paragraph)
+
+
+@pytest.mark.parametrize(("role", "counts"), [(Role.CHANCELLERY, [1]), (Role.HEAD, []), (Role.EXECUTOR, [])])
+async def test_hand_over_is_only_the_chancellerys_work(harness, story, clerk, role, counts):
+    await story.refuse()
+    await harness.wait_until_idle()
+    work = (await clerk.http.get("/current-work", headers=auth_headers(uuid4(), role))).json()
+    assert [group["count"] for group in work["groups"]] == counts

@@ -5,7 +5,9 @@ import pytest
 from services.notification.deadline.refusal_schedule import (
     build_refusal_hearing_schedule,
     build_refusal_schedule_response,
+    find_last_time_to_deliver_announcement,
 )
+from services.notification.queues.tasks import ALWAYS_OPEN
 from shared.case.policies import PolicySettings
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.contracts.intake import PolicySet
@@ -62,6 +64,8 @@ def test_objection_and_waiver_are_new_work_and_move_no_deadline():
     story.add(HearingWaived(happened_at=local_time("2026-03-06 10:00"), **reply), "intake")
     [waived] = story.build_queue_rows()
     assert announced["came"] < objected["came"] < waived["came"]
+    assert announced["opens_at"] == local_time("2026-03-11 09:00")
+    assert objected["opens_at"] == waived["opens_at"] == ALWAYS_OPEN
     assert announced["due"] == waived["due"] == local_time("2026-03-13 18:30")
     schedule = waived["shown"]["refusal_schedule"]
     assert (schedule["objections"], schedule["waived"], schedule["refuse_from"]) == (
@@ -78,3 +82,9 @@ def test_refusal_that_waits_for_a_second_hearing_is_escalated():
     assert build_refusal_hearing_schedule(story.case)["refuse_from"] == "2026-03-16T09:00:00+05:00"
     [escalation] = story.run_background_work("2026-03-16 09:00")
     assert (escalation.action, escalation.due) == ("decision", local_time("2026-03-13 18:30"))
+
+
+def test_announcement_must_be_delivered_on_the_last_day_to_announce():
+    story = CaseOfToday().bring_to_decision()
+    announce(story, "2026-03-05 15:00")
+    assert find_last_time_to_deliver_announcement(story.case) == local_time("2026-03-10 18:30")

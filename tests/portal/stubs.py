@@ -51,7 +51,7 @@ def fake_token(account="a1", role="head", seconds=900):
 def current_work(queue=404, at_sittings=(), of_commission=(), of_intake=()):
     """Return the responses of `stub_api` for the page "My work". `of_commission` and `of_intake` are groups of work."""
     if isinstance(queue, dict):
-        queue = {"groups": [], "grounds": {}, "payment_deadlines": [], "sitting_schedules": {}} | queue
+        queue = {"groups": [], "grounds": {}, "negative_reports": {}, "sitting_schedules": {}} | queue
     return {
         "/api/notification/v1/current-work": queue,
         "/api/commission/v1/current-work": {"sitting_tasks": list(at_sittings), "groups": list(of_commission)},
@@ -61,7 +61,8 @@ def current_work(queue=404, at_sittings=(), of_commission=(), of_intake=()):
 
 def work_group(kind, *items, **counts):
     fields = dict.fromkeys(("id", "provider", "application", "number", "name", "about", "author", "sum", "due"))
-    return {"kind": kind, "count": len(items), "late": 0, "today": 0, "items": [fields | one for one in items]} | counts
+    group = {"kind": kind, "count": len(items), "late": 0, "today": 0, "is_escalated": False, "call": None}
+    return group | {"items": [fields | one for one in items]} | counts
 
 
 def stub_api(**responses):

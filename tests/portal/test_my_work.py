@@ -42,7 +42,8 @@ async def test_page_reads_each_service_once():
 
 async def test_every_kind_of_work_is_a_counted_row_that_leads_to_its_form():
     item = {"id": "i", "provider": "abai", "application": "a", "number": "1"}
-    of_commission = [work_group(kind, item) for kind in ("confirmation", "pay-list", "goods", "contract", "review")]
+    of_money = ("confirmation", "pay-list", "pay-list-to-send", "goods", "contract", "debt")
+    of_commission = [work_group(kind, item) for kind in (*of_money, "review")]
     kinds = ("account-code", "account-name", "import", "import-reversal", "message")
     queue = NO_STEPS | {"groups": [work_group("hand-over", item, count=15)]}
     page, _ = await open_work(current_work(queue, (), of_commission, [work_group(kind, item) for kind in kinds]))
@@ -50,7 +51,9 @@ async def test_every_kind_of_work_is_a_counted_row_that_leads_to_its_form():
         "/hand-overs",
         "/confirmations/i",
         "/payments/abai",
+        "/payments/abai?part=pay-lists",
         "/payments/abai?part=goods",
+        "/cases/a",
         "/cases/a",
         "/cases/a",
         "/cases/a/confirm-code?item=i",
@@ -59,7 +62,7 @@ async def test_every_kind_of_work_is_a_counted_row_that_leads_to_its_form():
         "/imports/abai/i",
         "/cases/a?part=messages#conversation",
     ]
-    assert list_tabs(page) == ["All 25"]
+    assert list_tabs(page) == ["All 27"]
     assert NOTHING_TO_DO not in page.read()
 
 
@@ -72,11 +75,13 @@ async def test_tab_shows_only_its_own_reviews(part, case):
     assert (list_row_links(page), list_tabs(page)) == ([f"/cases/{case}"], ["All 3", "Overdue 1", "Today 1"])
 
 
-async def test_pay_list_is_late_if_one_of_its_benefits_is():
-    deadline = {"provider": "abai", "kind": "pay-list", "due": "2026-03-09T18:30:00+05:00"}
-    groups = [work_group(kind, {"provider": "abai", "name": "Abai"}) for kind in ("pay-list", "goods")]
-    page, _ = await open_work(current_work(NO_STEPS | {"payment_deadlines": [deadline]}, (), groups), "part=overdue")
-    assert (list_row_links(page), list_tabs(page)) == (["/payments/abai"], ["All 2", "Overdue 1"])
+@pytest.mark.parametrize(
+    ("call", "table"), [("a/b/c", "/grants?call=a%2Fb%2Fc&stage=to-pay"), (None, "/payments/abai")]
+)
+async def test_contracts_link_to_a_table_that_has_them_all(call, table):
+    contracts = work_group("contract", {"provider": "abai", "application": "a", "number": "1"}, call=call)
+    page, _ = await open_work(current_work(NO_STEPS, (), [contracts]))
+    assert page.find("#queue th[scope=rowgroup] a").get("href") == table
 
 
 @pytest.mark.parametrize("service", ["notification", "commission", "intake", None])

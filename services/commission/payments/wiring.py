@@ -4,6 +4,7 @@ from services.commission.payments.balance import api as balance_api
 from services.commission.payments.contract import api as contract_api
 from services.commission.payments.contract.projections import CONTRACT_TASKS_PROJECTION
 from services.commission.payments.demand import handlers as demand_handlers
+from services.commission.payments.demand.projections import UNPAID_DEMANDS_PROJECTION
 from services.commission.payments.grants import api as grants_api
 from services.commission.payments.grants import totals_api as grant_totals_api
 from services.commission.payments.grants.projections import CALL_APPLICATIONS_PROJECTION
@@ -52,6 +53,7 @@ AREA = Area(
     projections=(
         ENTITLEMENTS_PROJECTION,
         CONTRACT_TASKS_PROJECTION,
+        UNPAID_DEMANDS_PROJECTION,
         PAYMENT_REVIEW_PROJECTION,
         CALL_APPLICATIONS_PROJECTION,
     ),

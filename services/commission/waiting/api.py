@@ -23,7 +23,7 @@ from services.commission.sitting.tasks import (
     iter_tasks_during_meeting,
     iter_tasks_outside_meeting,
 )
-from services.commission.waiting.hearings import apply_hearings_to_tasks, awaits_last_signature
+from services.commission.waiting.hearings import apply_hearings_to_tasks, awaits_last_signature, is_being_signed
 from services.commission.waiting.money import load_money_work
 from services.commission.waiting.reviews import load_review_work
 from services.commission.waiting.schemas import CurrentCommissionWork, PendingCommissionTask, build_task_response
@@ -37,7 +37,7 @@ from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading, identify_caller
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
-from shared.web.work_groups import CountsOnly, disclose_work_groups
+from shared.web.work_groups import CountsOnly, WorkPart, disclose_work_groups
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["queues"])
 
@@ -82,16 +82,18 @@ async def list_current_work(
     request: Request,
     caller: Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES, Role.MEMBER, Role.CHAIR))],
     language: RequestLanguage,
+    part: WorkPart = "all",
     counts_only: CountsOnly = False,
 ) -> CurrentCommissionWork:
     """Unlike `/waiting`, leave out a sitting before its day, and a signature that a hearing blocks.
 
-    Contracts to sign are steps, which the notification service lists. `counts_only` affects only `groups`.
+    Contracts to sign are steps, which the notification service lists. `counts_only` affects only `groups`, and
+    `part` selects which reviews are listed.
     """
     work = await begin_unit_of_work_for_reading(request, caller)
     groups = [
         *await load_money_work(work, identify_caller(request, caller), language),
-        *await load_review_work(work, caller),
+        *await load_review_work(work, caller, part),
     ]
     at_sittings = [await _select_current_tasks(work, own) for own in await _list_tasks_at_sittings(work, caller)]
     return CurrentCommissionWork(
@@ -104,8 +106,8 @@ async def _select_current_tasks(work: UnitOfWork, own: OwnTasksAtSitting) -> Own
     sitting, is_secretary, tasks = own
     if sitting.state == "scheduled" and sitting.starts_at.date() > sitting.to_local_date(work.now):
         tasks = []
-    elif awaits_last_signature(sitting) and (tasks or is_secretary):
-        tasks = await apply_hearings_to_tasks(work, sitting.sitting, tasks, is_secretary=is_secretary)
+    elif (is_secretary and is_being_signed(sitting)) or (tasks and awaits_last_signature(sitting)):
+        tasks = await apply_hearings_to_tasks(work, sitting, tasks, is_secretary=is_secretary)
     return own._replace(tasks=tasks)
 
 

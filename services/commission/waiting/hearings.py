@@ -1,4 +1,4 @@
-"""Applies the hearings of refused applicants to the tasks at a sitting whose protocol is almost final."""
+"""Applies the hearings of refused applicants to the tasks at a sitting whose protocol is being signed."""
 
 from collections.abc import Mapping
 from uuid import UUID
@@ -23,19 +23,25 @@ SECRETARY_COMMAND_BY_OBSTACLE: Mapping[HearingObstacle, str] = {
 """A delivery is a hand-over's task, and nobody can shorten the period."""
 
 
+def is_being_signed(sitting: SittingSummary) -> bool:
+    return sitting.awaited_approver is not None or bool(sitting.pending_signers)
+
+
 def awaits_last_signature(sitting: SittingSummary) -> bool:
     return sitting.awaited_approver is not None or len(sitting.pending_signers) == 1
 
 
 async def apply_hearings_to_tasks(
-    work: UnitOfWork, sitting_id: UUID, tasks: list[SittingTask], *, is_secretary: bool
+    work: UnitOfWork, summary: SittingSummary, tasks: list[SittingTask], *, is_secretary: bool
 ) -> list[SittingTask]:
     """Leave out the signature that a hearing blocks, and give the secretary what would end that hearing."""
-    [sitting] = await load_sittings(work, [sitting_id])
+    [sitting] = await load_sittings(work, [summary.sitting])
     obstacles = await _find_obstacles(work, sitting)
     protocol = sitting.protocol
-    is_blocked = bool(obstacles and protocol and (protocol.awaits_approval or protocol.approver is None))
-    current = [] if is_blocked else list(tasks)
+    makes_final = (
+        awaits_last_signature(summary) and protocol and (protocol.awaits_approval or protocol.approver is None)
+    )
+    current = [] if obstacles and makes_final else list(tasks)
     for obstacle, command in SECRETARY_COMMAND_BY_OBSTACLE.items() if is_secretary else ():
         if applications := tuple(application for application, found in obstacles.items() if found == obstacle):
             current.append(SittingTask("approve-protocol", Role.SECRETARY, applications, command=command))

@@ -13,7 +13,6 @@ from services.intake.identity.account.schemas import CounterRequestListItem
 from services.intake.offices.register.filters import RegisterFilters, build_case_register_sql_condition
 from services.intake.offices.register.projections import fetch_register_page
 from services.intake.offices.register.schemas import build_register_row_responses
-from shared.calendar.today import end_of_day
 from shared.case.people.read_access import CasePart
 from shared.case.takeover import list_imports
 from shared.identity.roles import Role
@@ -30,6 +29,7 @@ from shared.web.work_groups import (
     WorkGroup,
     WorkItem,
     WorkKind,
+    build_work_group,
     disclose_work_groups,
 )
 
@@ -66,9 +66,7 @@ def _group_account_requests(requests: list[CounterRequestListItem], now: datetim
             WorkItem(id=one.id, application=one.application, number=one.number, author=one.clerk, due=one.until)
             for one in chosen
         ]
-        yield WorkGroup(
-            kind=kind, count=len(items), today=sum(one.until < end_of_day(now) for one in chosen), items=items
-        )
+        yield build_work_group(kind, items, now)
 
 
 async def _load_imports(work: UnitOfWork, caller: Caller) -> list[WorkGroup]:
@@ -92,5 +90,10 @@ async def _load_messages(work: UnitOfWork, caller: Caller, language: Language) -
     predicate = await build_case_register_sql_condition(work, caller, filters, CasePart.CONVERSATION)
     found = await fetch_register_page(work.store, predicate, "due", None, MAX_ITEMS_PER_GROUP)
     rows = await build_register_row_responses(work, caller, found.rows, language) if found.rows else []
-    items = [WorkItem(application=row.id, number=row.number, name=row.applicant, about=row.about) for row in rows]
+    items = [
+        WorkItem(
+            application=row.id, number=row.number, name=row.applicant, about=row.about if row.has_own_title else None
+        )
+        for row in rows
+    ]
     return WorkGroup(kind="message", count=found.total, items=items)

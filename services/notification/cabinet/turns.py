@@ -14,20 +14,16 @@ from shared.case.delivery.requests import (
     find_request_for_corrections,
     find_request_for_documents,
 )
-from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.disputes.reduction import find_open_hearing_on_grant
-from shared.case.disputes.revocation import is_grant_revoked
 from shared.case.disputes.stops import find_stop_for_death
-from shared.case.money.demands import list_standing_demands
 from shared.case.money.payment_details import find_payment_hold_reason
 from shared.case.money.payment_orders import find_latest_news_of_contract_money
 from shared.case.money.payment_status import calculate_payment_status, is_granted_in_kind
 from shared.case.money.recalculations import get_current_benefit
-from shared.case.money.revocable_sum import get_owed_sum
 from shared.case.obligations.grant import collect_grant_facts
-from shared.case.obligations.periods import build_request_to_repay
 from shared.case.obligations.reviews import list_open_reviews
+from shared.case.obligations.unpaid_demands import iter_requests_to_repay
 from shared.contracts.commission import PaymentSentBack
 from shared.contracts.payment_details import PaymentHeld
 from shared.contracts.payment_orders import ContractPaymentReturned
@@ -122,14 +118,8 @@ def _iter_account_requests(case: Case) -> Iterator[ApplicantTurn]:
 
 
 def _iter_unpaid_demands(case: Case) -> Iterator[ApplicantTurn]:
-    """Repayments settle the oldest demand first."""
-    demands = [demand for demand in list_standing_demands(case) if demand.is_in_balance and demand.sum]
-    if not demands or is_overpayment_debt_disputed(case) or is_grant_revoked(case):
-        return
-    for index, demand in enumerate(demands, 1):
-        if get_owed_sum(case) > sum(later.sum for later in demands[index:]):
-            request = build_request_to_repay(case, demand)
-            yield ApplicantTurn("repay", request.notice, request.told_due, request.term)
+    for request in iter_requests_to_repay(case):
+        yield ApplicantTurn("repay", request.notice, request.told_due, request.term)
 
 
 def _iter_turns_of_reviews(case: Case) -> Iterator[ApplicantTurn]:

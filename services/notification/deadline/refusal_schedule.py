@@ -56,11 +56,17 @@ def build_refusal_hearing_schedule(case: Case) -> dict[str, Any] | None:
         is None
     ):
         return None
-    step = _find_next_step_that_can_refuse(case)
-    due = _find_refusal_deadline(case, step) if step else None
+    due = _find_refusal_deadline(case)
     if due is None or (last_day := calculate_last_day_to_announce_refusal(case.procedure, case.calendar, due)) is None:
         return None
     return {"announce_by": last_day.isoformat(), "refusal_due": case.format_local_time(due)}
+
+
+def find_last_time_to_deliver_announcement(case: Case) -> datetime | None:
+    """After this time, the hearing can no longer end before the refusal is due."""
+    due = _find_refusal_deadline(case)
+    last_day = calculate_last_day_to_announce_refusal(case.procedure, case.calendar, due) if due else None
+    return case.calendar.get_working_intervals(last_day)[-1].end if last_day else None
 
 
 def describe_open_hearing(case: Case, hearing: AnyHearing) -> dict[str, Any]:
@@ -87,11 +93,13 @@ def _find_next_step_that_can_refuse(case: Case) -> ProcedureStep | None:
     return next(steps, None)
 
 
-def _find_refusal_deadline(case: Case, step: ProcedureStep) -> datetime | None:
-    """Return the deadline for refusing the application: that of the step or that of the whole case, whichever is earlier.
+def _find_refusal_deadline(case: Case) -> datetime | None:
+    """Return the deadline for a refusal: that of the next refusing step or of the whole case, whichever is earlier.
 
     A time limit that has not started yet is ignored.
     """
+    if (step := _find_next_step_that_can_refuse(case)) is None:
+        return None
     limits = list_time_limits(case) if case.procedure.total else []
     totals = [limit.due for limit in limits if limit.action == OVERALL_TIME_LIMIT_CODE]
     return min(filter(None, [find_deadline_for_step_outcome(case, step, "refused"), *totals]), default=None)

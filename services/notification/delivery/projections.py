@@ -7,6 +7,7 @@ from uuid import UUID
 
 from services.notification.cabinet.projections import SERVICE_NAME
 from services.notification.cabinet.turns import find_turn_of_notice
+from services.notification.deadline.refusal_schedule import find_last_time_to_deliver_announcement
 from services.notification.delivery.channels import (
     LOOP_BY_CHANNEL,
     calculate_end_of_wait,
@@ -16,8 +17,10 @@ from services.notification.delivery.channels import (
 from services.notification.delivery.papers import find_paper_url
 from services.notification.tracking.notices import Notice, find_lapse_time, list_undelivered_notices
 from shared.calendar.calendar import get_all_calendar_data_versions
+from shared.calendar.today import end_of_day
 from shared.case.case import Case
 from shared.case.people.address import get_applicant_address
+from shared.case.people.parties import find_successors_that_inherit_parties, list_ids_of_parties
 from shared.case.people.representation import iter_offices_that_may_read_case
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.case.routine_events import is_pay_list_confirmation
@@ -25,11 +28,13 @@ from shared.contracts.result import ResultIssued
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow
+from shared.web.work_groups import GROUP_SQL_TEMPLATE, WorkPart
 
 CREATE_TABLE_SQL = """create table {table}(
   subject text not null, notice uuid not null, person uuid not null, offices text[] not null, sent_at timestamptz not null,
   recorded_at timestamptz not null, -- system time; infinity if the case waits for the notice, however old it is
   channels text[] not null, wait_until timestamptz not null, lapses_at timestamptz,
+  parties text[] not null,
   item json not null, primary key (subject, notice)
 );
 create index on {table}(person);
@@ -41,6 +46,11 @@ FROM_TASKS_SQL = f"from views.undelivered where {IS_TRACKED_SQL} and {IS_TASK_SQ
 COUNT_SQL = f"select count(*) {FROM_TASKS_SQL}"
 PAGE_SQL = f"""select sent_at, notice, item {FROM_TASKS_SQL} and ($4::timestamptz is null or (sent_at, notice) > ($4, $5))
   order by sent_at, notice limit $6"""
+GROUP_SQL = GROUP_SQL_TEMPLATE.format(
+    rows="select sent_at, notice, item, (item ->> 'deliver_by')::timestamptz as due from views.undelivered"
+    f" where {IS_TRACKED_SQL} and {IS_TASK_SQL.replace('$2', '$4')} and offices && $5::text[] and not parties && $6::text[]",
+    order="sent_at, notice",
+)
 CASE_SQL = f"select notice, {IS_TASK_SQL} as is_task from views.undelivered where {IS_TRACKED_SQL} and subject = $3"
 
 
@@ -59,6 +69,7 @@ def build_undelivered_rows(subject: str, rows: list[EventRow], context: Projecti
             "channels": list_channels_worth_waiting_for(case, notice),
             "wait_until": calculate_end_of_wait(case, notice),
             "lapses_at": find_lapse_time(case, notice),
+            "parties": list_ids_of_parties(case, context),
             "item": _describe_task(case, notice),
         }
         for notice in list_undelivered_notices(case)
@@ -74,6 +85,7 @@ def _list_offices(case: Case, notice: Notice) -> list[str]:
 def _describe_task(case: Case, notice: Notice) -> dict[str, Any]:
     applicant, corrected = case.registered.applicant, case.corrected_fields
     turn = find_turn_of_notice(case, notice.id)
+    deliver_by = find_last_time_to_deliver_announcement(case) if notice.kind == "refusal-hearing" else None
     return {
         "id": str(notice.id),
         "kind": notice.kind,
@@ -82,6 +94,7 @@ def _describe_task(case: Case, notice: Notice) -> dict[str, Any]:
         "paper": find_paper_url(case, notice),
         "due": case.format_local_time(turn.due) if turn and turn.due else None,
         "term": turn.term.model_dump() if turn and turn.term else None,
+        "deliver_by": deliver_by and case.format_local_time(deliver_by),
         "edition": case.digest,
         "application": case.subject,
         "number": case.registered.number,
@@ -99,7 +112,8 @@ UNDELIVERED_NOTICES_PROJECTION = Projection(
     load_projection_context,
     build_undelivered_rows,
     person_column="person",
-    fold_version=3,
+    fold_version=4,
+    find_dependents=find_successors_that_inherit_parties,
     inputs_version=get_all_calendar_data_versions,
     ignores=is_pay_list_confirmation,
 )
@@ -115,6 +129,13 @@ async def fetch_notices_to_hand_over(
 ) -> list[EventRow]:
     common = await _read_time_and_channels(node)
     return await node.store.pool.fetch(PAGE_SQL, *common, list(offices), *(after or (None, None)), limit)
+
+
+async def fetch_group_of_hand_overs(
+    node: ServiceNode, offices: Collection[str], party_keys: Collection[str], part: WorkPart
+) -> list[EventRow]:
+    now, channels = await _read_time_and_channels(node)
+    return await node.store.pool.fetch(GROUP_SQL, now, end_of_day(now), part, channels, list(offices), list(party_keys))
 
 
 async def fetch_undelivered_notices(node: ServiceNode, subject: str) -> dict[UUID, bool]:

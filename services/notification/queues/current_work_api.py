@@ -8,21 +8,20 @@ from fastapi import APIRouter, Depends, Request
 from pydantic_core import from_json
 
 from services.notification.deadline.refusal_schedule import RefusalScheduleResponse, build_refusal_schedule_response
-from services.notification.delivery.projections import count_notices_to_hand_over, fetch_notices_to_hand_over
+from services.notification.delivery.projections import fetch_group_of_hand_overs
 from services.notification.queues.access import build_work_queue_filter
 from services.notification.queues.api import CallerWithWorkQueue
 from services.notification.queues.my_work import END_OF_TIME, TaskListFilter, build_tasks_page, fetch_task_list
 from services.notification.queues.projections import (
     FIRST_PAGE_KEY,
     MAX_TASKS_TO_COUNT,
-    fetch_deadlines_of_covered_tasks,
     fetch_open_tasks,
 )
-from services.notification.queues.schemas import CurrentTasksPage, EarliestPaymentDeadline
+from services.notification.queues.schemas import CurrentTasksPage
 from shared.case.holding_grounds import GroundFacts, calculate_holding_grounds
 from shared.case.people.parties import load_ids_that_make_official_a_party
 from shared.case.policies import load_policies
-from shared.identity.roles import OFFICIAL_ROLES, Role
+from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
@@ -34,7 +33,14 @@ from shared.web.command_execution import get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
-from shared.web.work_groups import MAX_ITEMS_PER_GROUP, CountsOnly, WorkGroup, WorkItem, disclose_work_groups
+from shared.web.work_groups import (
+    CountsOnly,
+    WorkGroup,
+    WorkItem,
+    WorkPart,
+    build_counted_work_group,
+    disclose_work_groups,
+)
 
 REFUSING_STEP_KINDS = ("check", "determine")
 ROLES_THAT_PLAN_SITTINGS = (Role.SECRETARY, Role.CHAIR)
@@ -56,9 +62,10 @@ async def list_current_work(
     cursor: Cursor = None,
     counts_only: CountsOnly = False,
 ) -> CurrentTasksPage:
-    """Unlike `/work`, leave out a step whose time has not begun and a report that the recipient still has time to send.
+    """Unlike `/work`, leave out a step whose time has not begun, and whatever waits for the applicant's turn to end.
 
-    The payments that one pay list makes are no tasks of their own. `payment_deadlines` has their earliest deadline.
+    Payments are left to the commission service, unless they wait for an account. `about` is null if the procedure's
+    form asks for no title.
 
     The last day to announce a refusal is given only to somebody who can refuse, if a ground holds or at most one
     working day is left before it.
@@ -70,16 +77,18 @@ async def list_current_work(
     page = await build_tasks_page(work, tasks, language, with_names=True)
     grounds = await _describe_grounds(work, tasks.rows, language)
     for row, task in zip(tasks.rows, page.items, strict=True):
+        task.about = task.about if row["has_own_title"] else None
         can_refuse = task.kind in REFUSING_STEP_KINDS and caller.has_role(Role(task.role), provider=task.office)
         if not _is_schedule_shown(row, work.now, can_refuse=can_refuse, has_ground=task.application in grounds):
             task.refusal_schedule = None
     await log_data_access(request, caller, {task.application for task in page.items if task.applicant})
-    hand_overs = await _load_hand_overs(get_service_node(request), caller, language)
+    of_groups: WorkPart = "today" if part == "today" else "late" if part in ("late", "overdue") else "all"
+    hand_overs = await _load_hand_overs(get_service_node(request), work, caller, of_groups, language)
     return CurrentTasksPage(
         **dict(page),
         groups=await disclose_work_groups(request, caller, hand_overs, counts_only=counts_only),
         grounds=grounds,
-        payment_deadlines=await _load_payment_deadlines(work, caller),
+        negative_reports=_describe_negative_reports(tasks.rows, language),
         sitting_schedules={} if counts_only else await _load_sitting_schedules(work, caller),
     )
 
@@ -92,6 +101,14 @@ async def _describe_grounds(work: UnitOfWork, rows: Sequence[EventRow], language
     }
     grounds = await calculate_holding_grounds(work, list(cases.values()), language)
     return {application: list(found.values()) for application, found in zip(cases, grounds, strict=True) if found}
+
+
+def _describe_negative_reports(rows: Sequence[EventRow], language: Language) -> dict[UUID, list[str]]:
+    return {
+        UUID(row["subject"]): [title[language] for title in from_json(row["negative_reports"])]
+        for row in rows
+        if row["negative_reports"]
+    }
 
 
 def _is_schedule_shown(row: EventRow, now: datetime, *, can_refuse: bool, has_ground: bool = False) -> bool:
@@ -117,23 +134,17 @@ async def _load_sitting_schedules(work: UnitOfWork, caller: Caller) -> dict[UUID
     return schedules
 
 
-async def _load_payment_deadlines(work: UnitOfWork, caller: Caller) -> list[EarliestPaymentDeadline]:
-    if not (offices := [grant.provider for grant in caller.grants if grant.provider and grant.role == Role.EXECUTOR]):
+async def _load_hand_overs(
+    node: ServiceNode, work: UnitOfWork, caller: Caller, part: WorkPart, language: Language
+) -> list[WorkGroup]:
+    """Any official may record a hand-over, but it is the chancellery's work."""
+    if not (
+        offices := {grant.provider for grant in caller.grants if grant.provider and grant.role == Role.CHANCELLERY}
+    ):
         return []
     party_keys = await load_ids_that_make_official_a_party(work, caller.account)
-    return [
-        EarliestPaymentDeadline(provider=row["office"], kind=row["covered_by"], due=row["due"])
-        for row in await fetch_deadlines_of_covered_tasks(work.store, offices, party_keys)
-    ]
-
-
-async def _load_hand_overs(node: ServiceNode, caller: Caller, language: Language) -> list[WorkGroup]:
-    offices = {grant.provider for grant in caller.grants if grant.provider and grant.role in OFFICIAL_ROLES}
-    if not (offices and (count := await count_notices_to_hand_over(node, offices))):
-        return []
-    notices = [
-        from_json(row["item"]) for row in await fetch_notices_to_hand_over(node, offices, None, MAX_ITEMS_PER_GROUP)
-    ]
+    rows = await fetch_group_of_hand_overs(node, offices, party_keys, part)
+    notices = [from_json(row["item"]) for row in rows if row["is_item"]]
     items = [
         WorkItem(
             id=notice["id"],
@@ -141,7 +152,8 @@ async def _load_hand_overs(node: ServiceNode, caller: Caller, language: Language
             number=notice["number"],
             name=notice["applicant"],
             about=get_display_name_for_code("notices", notice["kind"], language),
+            due=notice["deliver_by"],
         )
         for notice in notices
     ]
-    return [WorkGroup(kind="hand-over", count=count, items=items)]
+    return [build_counted_work_group("hand-over", rows, items)]

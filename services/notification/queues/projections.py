@@ -50,7 +50,8 @@ create table {table}(
   first timestamptz not null,
   earliest timestamptz not null,
   opens_at timestamptz not null,
-  covered_by text, -- the kind of work that does this task together with others, such as a pay list
+  is_paid_with_others boolean not null, -- commission lists all such payments as one piece of work
+  has_own_title boolean not null, -- otherwise the stored title only repeats the service's
   sitting uuid, -- only for a protocol's approval, which waits for the hearings of all its cases
   announce_soon_at timestamptz,
   untold timestamptz,
@@ -66,6 +67,7 @@ create table {table}(
   applicant text, -- apart from `shown`, because reading it is logged
   address text, -- the same, for a home visit
   ground_facts json, -- from which the grounds of refusal are calculated
+  negative_reports json, -- the titles of their actions
   shown json not null,
   digest bigint not null, -- of what a queue shows of the task
   primary key (subject, step, part)
@@ -77,7 +79,6 @@ create index on {table}(office, role, holder, came);
 create index on {table}(provider, alarmed) where alarmed is not null;
 create index on {table}(untold, subject) where untold is not null;
 create index on {table}(opens_at);
-create index on {table}(office, covered_by, first) where covered_by is not null;
 create index on {table}(due);
 create index on {table}(first);
 create index on {table}(remind_at) where remind_at is not null;
@@ -112,13 +113,16 @@ TASK_PAGE_FILTER_SQL = (
     "(first, subject, step, part) > ((select $8::timestamptz), (select $9::text), (select $10::text), (select $11::text))"
     " and {deadline} < (select $12::timestamptz)"
 )
-IS_CURRENT_SQL_TEMPLATE = "(not (select {only_current}::bool) or opens_at <= {now} and covered_by is null)"
+IS_CURRENT_SQL_TEMPLATE = "(not (select {only_current}::bool) or opens_at <= {now} and not is_paid_with_others)"
+IS_SEPARATE_SQL_TEMPLATE = "not ((select {only_current}::bool) and is_paid_with_others)"
+IS_SEPARATE_IN_PAGE_SQL = IS_SEPARATE_SQL_TEMPLATE.format(only_current="$14")
+IS_SEPARATE_IN_COUNT_SQL = IS_SEPARATE_SQL_TEMPLATE.format(only_current="$10")
 IS_CURRENT_IN_PAGE_SQL = IS_CURRENT_SQL_TEMPLATE.format(only_current="$14", now="(select $13::timestamptz)")
 SELECT_TASKS_SQL_TEMPLATE = "select * from {} visible {} limit (select $5::int)".format(
     VISIBLE_TASKS_SQL_TEMPLATE.format(
         tasks="{tasks}",
         own=f"{TASK_PAGE_FILTER_SQL} and {IS_CURRENT_IN_PAGE_SQL}",
-        escalated=f"{TASK_PAGE_FILTER_SQL} and {IS_ESCALATED_BY_NOW_SQL}",
+        escalated=f"{TASK_PAGE_FILTER_SQL} and {IS_ESCALATED_BY_NOW_SQL} and {IS_SEPARATE_IN_PAGE_SQL}",
         order=ORDER_BY_URGENCY_SQL,
     ),
     ORDER_BY_URGENCY_SQL,
@@ -131,7 +135,7 @@ COUNT_ALL_SQL, COUNT_OVERDUE_SQL, COUNT_LATE_SQL, COUNT_DUE_TODAY_SQL = (
         VISIBLE_TASKS_SQL_TEMPLATE.format(
             tasks="views.queue",
             own=f"{tab} and {IS_CURRENT_IN_COUNT_SQL}",
-            escalated=f"{tab} and {IS_ESCALATED_BY_SQL_TEMPLATE.format(now=NOW_SQL)}",
+            escalated=f"{tab} and {IS_ESCALATED_BY_SQL_TEMPLATE.format(now=NOW_SQL)} and {IS_SEPARATE_IN_COUNT_SQL}",
             order=f"order by {indexed_column}",
         )
     )
@@ -160,10 +164,6 @@ SELECT_NEW_TASKS_SQL = "select * from {} new {}".format(
     ),
     ORDER_BY_URGENCY_SQL,
 )
-SELECT_COVERED_DEADLINES_SQL = """select own.office, kind.covered_by, shown ->> 'due' as due
-from unnest($1::text[]) own(office), unnest(array['pay-list', 'goods']) kind(covered_by), lateral (
-  select shown from views.queue q where q.office = own.office and q.covered_by = kind.covered_by
-    and not parties && $2::text[] order by first limit 1) earliest"""
 NEXT_DEADLINE_SQL_TEMPLATE = """(select shown, {0} as at from views.queue where {0} > $1 and {0} < '9999-01-01'
   order by {0}, subject, step, part limit 1)"""
 SELECT_NEXT_DEADLINE_SQL = (
@@ -190,19 +190,20 @@ COUNT_OVERDUE_STEPS_SQL = (
     "select (select count(*) from views.queue where escalated) as escalated,"
     " (select count(*) from views.queue where not escalated and untold < $1) as untold"
 )
-RANKED_TASK_COLUMNS_SQL = f"""office, role, holder, at_sitting, parties, digest, first, earliest, due, missed,
+RANKED_TASK_COLUMNS_SQL = f"""office, role, holder, at_sitting, parties, digest, first, earliest, due, missed, opens_at,
   row_number() over ({ORDER_BY_URGENCY_SQL}) as rank"""
 SUM_TASK_GROUPS_SQL = f"""select office, role, holder, at_sitting, provider, provider is not null as escalated,
   case when (select jsonb_object($5::text[], $5::text[])) ?| parties then parties else '{{}}' end as parties,
   max(missed) as missed,
-  coalesce(sum(digest * (1 + (first < $6)::int + (earliest < $6)::int + ((due < $6) is true)::int))
+  coalesce(sum(digest * (1 + (first < $6)::int + (earliest < $6)::int + ((due < $6) is true)::int + (opens_at < $6)::int))
     filter (where rank <= $8), 0) as digest,
   count(*) as total,
   count(*) filter (where first < $6) as overdue,
   count(*) filter (where earliest < $6) as late,
   count(*) filter (where first >= $6 and first < $7) as today,
   min(least(case when first >= $6 then first end, case when earliest >= $6 then earliest end,
-    case when due >= $6 then due end, case when missed >= $6 then missed end)) as valid_until
+    case when due >= $6 then due end, case when missed >= $6 then missed end,
+    case when opens_at >= $6 then opens_at end)) as valid_until
 from (
   select null as provider, task.* from unnest($1::text[], $2::text[], $3::uuid[]) lane(office, role, holder), lateral (
     select {RANKED_TASK_COLUMNS_SQL} from views.queue q
@@ -213,7 +214,7 @@ from (
 """Reads each watched lane and each provider's escalations once, in groups of tasks that every watcher sees alike.
 
 A group has the columns that VISIBILITY_SQL_TEMPLATE reads, its counts, and the sum of the first tasks' digests. A digest
-is multiplied as the task's deadlines pass. The watchers' keys are looked up in a JSON object, because `&&` would compare
+is multiplied as the task opens and is late. The watchers' keys are looked up in a JSON object, because `&&` would compare
 every task with every key.
 """
 VISIBLE_TASK_GROUPS_SQL = VISIBILITY_SQL_TEMPLATE.format(
@@ -244,7 +245,7 @@ WORK_QUEUE_PROJECTION = Projection(
     load_projection_context,
     build_task_read_model_rows,
     person_column="person",
-    fold_version=21,
+    fold_version=22,
     inputs_version=get_calendar_and_display_names_version,
     find_dependents=find_successors_that_inherit_parties,
     ignores=is_pay_list_confirmation,
@@ -268,8 +269,8 @@ class WorkQueueFilter:
 
     `escalation_providers` are the service providers whose escalated tasks the official also sees. `at_sitting`
     says whether the tasks may be done at commission sittings. `party_keys` identifies the official, so that cases to
-    which they are a party are hidden. `only_current` leaves out their own tasks that cannot be done yet, or that other
-    work covers.
+    which they are a party are hidden. `only_current` leaves out their own tasks that cannot be done yet, and the
+    payments that are made with others.
     """
 
     lanes: Sequence[OfficeRoleTaskSelector]
@@ -342,13 +343,6 @@ async def fetch_new_tasks(
     return await store.pool.fetch(
         SELECT_NEW_TASKS_SQL, *scope.build_sql_query_args(MAX_TASKS_TO_COUNT), since, until, lead
     )
-
-
-async def fetch_deadlines_of_covered_tasks(
-    store: EventStore, offices: Sequence[str], party_keys: Sequence[str]
-) -> list[EventRow]:
-    """Return the earliest deadline for each office and kind of work that covers tasks."""
-    return await store.pool.fetch(SELECT_COVERED_DEADLINES_SQL, offices, party_keys)
 
 
 async def summarise_lanes(

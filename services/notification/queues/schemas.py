@@ -22,7 +22,7 @@ from shared.kernel.store.event_store import EventRow
 from shared.pagination import Page, encode_cursor
 from shared.texts.languages import Language
 from shared.web.codes import RoleCode, TaskKindCode
-from shared.web.work_groups import WorkGroup, WorkKind
+from shared.web.work_groups import WorkGroup
 
 
 class OtherCaseDeadline(BaseModel):
@@ -121,20 +121,12 @@ class MyOpenTasksPage(Page[WorkQueueTaskResponse]):
     own: OwnTaskCounts
 
 
-class EarliestPaymentDeadline(BaseModel):
-    """The earliest deadline of the benefits that commission lists as one item of this `kind`."""
-
-    provider: str
-    kind: WorkKind
-    due: AwareDatetime
-
-
 class CurrentTasksPage(MyOpenTasksPage):
     """A page of the tasks that the caller can do now. `counts` and `own` do not include `groups`."""
 
     groups: list[WorkGroup]
     grounds: dict[UUID, list[str]] = Field(description="The titles of the grounds of refusal that hold, by application")
-    payment_deadlines: list[EarliestPaymentDeadline]
+    negative_reports: dict[UUID, list[str]] = Field(description="The titles of their actions, by undecided application")
     sitting_schedules: dict[UUID, RefusalScheduleResponse] = Field(
         description="The hearing's dates of the applications at a secretary's or a chair's sittings"
     )

@@ -47,13 +47,12 @@ from shared.case.deadlines.limits import (
 )
 from shared.case.deadlines.outcome_deadlines import serialize_deadline_reasons, serialize_outcome_deadlines
 from shared.case.deadlines.overdue import get_earliest_deadline, get_time_when_step_becomes_overdue
-from shared.case.disputes.hearing import find_latest_hearing
+from shared.case.disputes.hearing import AnyHearing, find_latest_hearing
 from shared.case.disputes.reduction import ReductionHearing, find_open_hearing_on_grant
 from shared.case.disputes.revocation import find_stop_with_unclaimed_months
 from shared.case.early_decisions import find_early_decisions
 from shared.case.events import CaseEvent
 from shared.case.holding_grounds import collect_ground_facts
-from shared.case.money.payment_status import is_granted_in_kind
 from shared.case.people.address import get_applicant_address, is_home_visit
 from shared.case.people.holders import find_task_holder, list_task_participants
 from shared.case.people.imported_household import find_outdated_income_step
@@ -62,6 +61,7 @@ from shared.case.people.parties import (
 )
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext
+from shared.case.reports import collect_reports
 from shared.contracts.commission import ApplicationScheduled
 from shared.contracts.common import CaseFact
 from shared.contracts.demands import DemandIntended
@@ -82,7 +82,6 @@ from shared.procedure.kinds import (
     STEP_KINDS,
 )
 from shared.texts.texts import load_display_names
-from shared.web.work_groups import WorkKind
 
 COMMISSION_SITTING_ROLES = {Role.SECRETARY, Role.MEMBER, Role.CHAIR}
 FAR_FUTURE_DEADLINE = datetime(9999, 1, 1, tzinfo=UTC)
@@ -90,7 +89,7 @@ ALWAYS_OPEN = datetime(1970, 1, 1, tzinfo=UTC)
 UNASSIGNED_ACCOUNT_ID = UUID(int=0)
 TASK_ASSIGNMENT_EVENT_TYPES = (ExecutorAssigned, ExpertsNamed)
 """The events that assign a task to a specific person."""
-DIGESTED_COLUMNS = ("shown", "applicant", "address", "holder", "due", "escalated", "reminded")
+DIGESTED_COLUMNS = ("shown", "applicant", "address", "holder", "due", "opens_at", "escalated", "reminded")
 DIGEST_BYTES = 6
 
 
@@ -152,7 +151,7 @@ def _build_task_row(
         "opens_at": _find_opening_time(case, opened),
         "sitting": vote.sitting if opened.step.kind == "approve-protocol" and (vote := case.standing_vote) else None,
         "announce_soon_at": _find_eve_of_last_day_to_announce(case, refusal_schedule),
-        "ground_facts": _build_ground_facts_json(case, role, opened.step.kind),
+        **_build_ground_columns(case, role, opened.step.kind),
         **_build_escalation_columns(case, opened, recorded, other_limits),
         "reminded": bool(limit and was_deadline_reminder_sent(case, opened.action.code, limit.at)),
         "remind_at": get_step_reminder_time(case, opened),
@@ -163,23 +162,40 @@ def _build_task_row(
     }
 
 
-def _build_ground_facts_json(case: Case, role: Role, step_kind: str) -> dict[str, object] | None:
-    """Return None if no ground has a condition, the case is decided, or the step's performer may not read its file."""
+def _build_ground_columns(case: Case, role: Role, step_kind: str) -> dict[str, object]:
+    """Return none if the case is decided, or the step's performer may not read its file."""
     reads_file = role in OFFICIAL_ROLES or step_kind == "examine"
     if not reads_file or is_past_last_decision(case):
-        return None
+        return {}
     facts = collect_ground_facts(case)
-    return None if facts.answers is None else facts.model_dump(mode="json")
+    titles = [
+        case.get_step_action(step).title.text_by_language
+        for step, report in collect_reports(case).items()
+        if report.outcome == "negative"
+    ]
+    return {
+        "ground_facts": None if facts.answers is None else facts.model_dump(mode="json"),
+        "negative_reports": titles or None,
+    }
 
 
 def _find_opening_time(case: Case, opened: OpenStep) -> datetime:
     """A step waits for its sitting's day, the end of a hearing, or a time limit that starts after its prerequisites."""
     if opened.step.kind == "sit" and (scheduled := case.get_latest_event(ApplicationScheduled)):
         return datetime.combine(case.calendar.to_local_date(scheduled.starts_at), time(), case.calendar.zone)
-    if opened.step.kind == "approve-protocol" and (hearing := find_latest_hearing(case)) and hearing.is_open:
-        return hearing.heard_from or hearing.earliest_refusal_time
+    if (hearing := find_latest_hearing(case)) and hearing.is_open:
+        if opened.step.kind == "approve-protocol":
+            return hearing.heard_from or hearing.earliest_refusal_time
+        steps = {opened.step.code, *case.procedure.preceding_steps[opened.step.code]}
+        if hearing.intent.refusing_step in steps and not hearing.intent.sitting:
+            return _find_time_to_decide(hearing)
     since = opened.since
     return since if since and all(event.at < since for event in opened.dependencies) else ALWAYS_OPEN
+
+
+def _find_time_to_decide(hearing: AnyHearing) -> datetime:
+    """An official who agrees with an objection need not wait for the end of the hearing."""
+    return ALWAYS_OPEN if hearing.has_reply else hearing.heard_from or hearing.earliest_refusal_time
 
 
 def _find_eve_of_last_day_to_announce(case: Case, schedule: Mapping[str, Any] | None) -> datetime | None:
@@ -196,6 +212,8 @@ def _build_task_columns_from_case(case: Case) -> dict[str, object]:
         "subject": case.subject,
         "provider": case.registered.provider,
         "opens_at": ALWAYS_OPEN,
+        "is_paid_with_others": False,
+        "has_own_title": case.procedure.form.has_field("title"),
         "applicant": case.corrected_fields.get("applicant.name", case.registered.applicant.name.text),
     }
 
@@ -283,18 +301,11 @@ def _iter_complaint_and_payment_task_rows(case: Case, recorded: Mapping[UUID, da
                 "reminded": was_deadline_reminder_sent(case, task.action, task.due, task.complaint_id),
                 "remind_at": get_non_step_deadline_reminder_time(case, task),
                 "at_sitting": False,
-                "covered_by": _find_work_that_covers(case, task),
+                "is_paid_with_others": task.action == "carry_out" and not task.is_held,
                 "came": _get_latest_event_recording_time(recorded, task.causes),
                 "person": case.person,
                 "shown": _build_complaint_or_payment_task_json(case, deadlines, role),
             }
-
-
-def _find_work_that_covers(case: Case, task: ComplaintOrPaymentDeadline) -> WorkKind | None:
-    """A held payment stays a task of its own, because it first needs an account."""
-    if task.action != "carry_out" or task.is_held:
-        return None
-    return "goods" if is_granted_in_kind(case) else "pay-list"
 
 
 def _build_non_step_escalation_columns(
@@ -364,7 +375,8 @@ def _iter_revocation_task_rows(case: Case, recorded: Mapping[UUID, datetime]) ->
         "revocation_schedule": describe_open_hearing(case, hearing),
     }
     came = _get_latest_event_recording_time(recorded, [announcement, *replies])
-    yield _build_undated_task_row(case, DECIDE_REVOCATION_TASK_CODE, role, office, came, shown)
+    row = _build_undated_task_row(case, DECIDE_REVOCATION_TASK_CODE, role, office, came, shown)
+    yield row | {"opens_at": _find_time_to_decide(hearing)}
 
 
 def _iter_claim_task_rows(case: Case, recorded: Mapping[UUID, datetime]) -> Iterator[dict[str, object]]:
@@ -419,8 +431,7 @@ def _iter_obligation_task_rows(case: Case, recorded: Mapping[UUID, datetime]) ->
         came = _get_latest_event_recording_time(recorded, review.events)
         row = _build_undated_task_row(case, task.code, task.role, case.registered.provider, came, shown)
         dates = dict.fromkeys(("due", "first", "earliest"), task.due) if task.due else {}
-        if review.awaits_report and task.due:  # Until then it is the recipient's turn.
-            dates["opens_at"] = task.due
+        dates["opens_at"] = task.opens_at or ALWAYS_OPEN
         yield {**row, **dates, "part": review.id, "remind_at": find_reminder_time(review)}
 
 

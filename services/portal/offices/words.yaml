@@ -192,6 +192,7 @@ overview-all-offices: {kk: "Барлық мекеме", ru: "Все учрежд
 overview-download: {kk: "Excel-дегі есеп", ru: "Скачать отчёт в Excel", en: "Download the report for Excel"}
 
 overview-urgent: {kk: "Шұғыл істер", ru: "Срочное", en: "Urgent"}
+overview-none-running: {kk: "Қаралып жатқан іс жоқ", ru: "Дел в работе нет", en: "No case is in progress"}
 overview-none-overdue: {kk: "Мерзімі өткен іс жоқ", ru: "Просроченных дел нет", en: "No case is overdue"}
 overview-most-overdue: {kk: "басым бөлігі – {0}", ru: "больше всего – {0}", en: "most of them in {0}"}
 overview-call-closes: {kk: "өтініш қабылдаудың соңғы күні: {0}", ru: "приём заявлений по {0}", en: "applications until {0}"}

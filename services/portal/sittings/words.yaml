@@ -283,6 +283,7 @@ merits-wins-against-advice:
   ru: Получает поддержку, хотя экспертиза не рекомендует
   en: It gets support, although the experts advise against
 merits-corrected: {kk: "қорытынды түзетілген", ru: "заключение исправлено", en: "corrected conclusion"}
+merits-negative-report: {kk: "Қорытынды теріс: {0}", ru: "Заключение отрицательное: {0}", en: "The report is negative: {0}"}
 merits-ground: {kk: "Бас тартуға негіз бар: {0}", ru: "Есть основание для отказа: {0}", en: "A ground of refusal holds: {0}"}
 merits-awarded: {kk: "Бөлінгені {0}", ru: "Выделено {0}", en: "{0} granted"}
 ranked-refused: {kk: "Өтпейді", ru: "Не проходит", en: "Does not win"}

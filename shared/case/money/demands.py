@@ -12,7 +12,7 @@ from shared.case.money.payment_status import is_own_month_due
 from shared.case.money.recalculations import get_current_benefit
 from shared.contracts.complaints import ComplaintDecided, ComplaintRegistered
 from shared.contracts.demands import DemandApplied, DemandIntended, DemandWithdrawn, RepaymentDemanded
-from shared.contracts.money import BenefitEvent
+from shared.contracts.money import BenefitEvent, Standing
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
@@ -98,6 +98,16 @@ def get_sum_given_back(case: Case) -> Decimal:
         return Decimal(balance.given_back or 0)
     latest = case.get_latest_event(BenefitEvent)
     return Decimal(latest.standing.given_back or 0) if latest and latest.standing else Decimal(0)
+
+
+def find_latest_voluntary_return(case: Case) -> CaseEvent | None:
+    """Return the event that last changed the sum which the recipient has returned voluntarily."""
+    latest, total = None, Decimal(0)
+    for event in sorted(case.events.values(), key=lambda event: event.version):
+        balance = event.body.standing if isinstance(event.body, BenefitEvent) else event.body
+        if isinstance(balance, Standing | ContractBalanceChanged) and Decimal(balance.given_back or 0) != total:
+            latest, total = event, Decimal(balance.given_back or 0)
+    return latest
 
 
 def _find_latest_application(case: Case, demand: UUID) -> DemandApplied | None:

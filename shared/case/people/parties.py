@@ -74,9 +74,17 @@ def list_ids_of_parties(case: Case, context: ProjectionContext) -> list[str]:
 
     The projection needs `find_successors_that_inherit_parties`.
     """
-    ids = {case.subject, *map(str, get_applicant_and_representative_accounts(case))}
     predecessors = context.list_predecessors(case) if case.procedure.is_calculated else []
-    return sorted(ids.union(*map(_get_iins_of_parties_without_linked_account, [*predecessors, case])))
+    return sorted(_get_linked_ids(case).union(*map(_get_iins_of_parties_without_linked_account, [*predecessors, case])))
+
+
+async def load_ids_of_parties(work: UnitOfWork, case: Case) -> list[str]:
+    """Return the same as `list_ids_of_parties`, for a read model that is no projection."""
+    return sorted(_get_linked_ids(case) | await load_iins_of_parties(work, case))
+
+
+def _get_linked_ids(case: Case) -> set[str]:
+    return {case.subject, *map(str, get_applicant_and_representative_accounts(case))}
 
 
 async def find_successors_that_inherit_parties(store: EventStore, events: Sequence[EventRow]) -> set[str]:

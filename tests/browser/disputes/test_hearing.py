@@ -47,8 +47,9 @@ async def test_head_answers_an_objection_while_the_queue_shows_each_stage(
     await official.follow("[data-command=intend-refusal]")
     await official.submit({"ground": "not-resident", "reasons": REASONS})
     assert official.select("#hearing")
-    dates = await open_task(official, layout, case, "determine")
-    assert all(day in dates for day in ("10 наурыз, 18:30", "11 наурыз, 09:00", "13 наурыз"))
+    await installation.wait_until_consistent(case.driver.application)
+    await official.goto("/work")
+    assert not official.select("#queue tr", (await case.fetch_state())["number"])
 
     objector = await visitors.open_plain("objector", "/", "kk")
     assert "10 наурыз" in objector.read(".work .soon")
@@ -62,8 +63,10 @@ async def test_head_answers_an_objection_while_the_queue_shows_each_stage(
     assert len(objector.select("[data-objection] a")) == 1
     await installation.wait_until_consistent(case.driver.application)
 
+    remarks = await open_task(official, layout, case, "determine")
+    assert all(text in remarks for text in ("қарсылық түсті", "10 наурыз, 18:30", "11 наурыз, 09:00", "13 наурыз"))
     await case.set_clock("2026-03-11 09:00")
-    assert "қарсылық түсті" in await open_task(official, layout, case, "determine")
+    await open_task(official, layout, case, "determine")
     await official.follow("[data-command=refuse-service]")
     await official.submit({official.find("textarea[name*=answers]").get("name"): ANSWER})
     assert official.select("#hearing")

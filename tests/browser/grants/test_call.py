@@ -170,11 +170,16 @@ async def examine(department: Department, projects: list[Project]) -> None:
 
 
 async def list_work(department: Department, user: str) -> list[str]:
-    """Return the kind of each row of "My work", after checking that its count is their number, unless a group is cut."""
+    """Return the kind of each row of "My work", after checking that its count is their number plus the rows left out."""
     page = await department.open(user, "/work")
     department.shown.pop()  # A user would not open it here.
     kinds = [link.get("data-kind") for link in page.select("#queue [data-kind]")]
-    assert page.read(".tabs a") == f"All {len(kinds)}" or len(kinds) >= MAX_ITEMS_PER_GROUP
+    total = 0
+    for group in page.select("#queue tbody"):
+        rows = group.findall(".//a[@data-kind]")
+        stated = re.search(r"\((\d+)\)", read_text(group.find("tr")))
+        total += int(stated[1]) if stated and len(rows) == MAX_ITEMS_PER_GROUP else len(rows)
+    assert page.read(".tabs a") == f"All {total}"
     return kinds
 
 

@@ -11,12 +11,12 @@ CREATE_TABLE_SQL = """drop table if exists views.benefit_reviews;
 create table views.benefit_reviews(
   subject text primary key, provider text not null, office text not null, number text not null, kinds text[] not null,
   can_be_raised boolean not null, sources text[] not null, figures text not null, figure_entries int not null,
-  last_figure_day date not null, files_digest text not null
+  last_figure_day date not null, files_digest text not null, is_being_heard boolean not null, parties text[] not null
 );
 create index on views.benefit_reviews(provider, number) where kinds <> '{}';
 create index on views.benefit_reviews using gin(sources) with (fastupdate = off);
 create index on views.benefit_reviews(figures, last_figure_day)"""
-REVIEW_TABLES = SequentialTables("benefit_reviews", 6, CREATE_TABLE_SQL)
+REVIEW_TABLES = SequentialTables("benefit_reviews", 7, CREATE_TABLE_SQL)
 MAY_FALL_SQL = (
     "select number from views.benefit_reviews where kinds <> '{}' and provider = $1 and not can_be_raised"
     " and kinds && '{member-reported,figure-corrected,recalculation-not-repeated,answer-not-carried-on,list-outdated}'"

@@ -20,10 +20,12 @@ from services.commission.decisions.review.lists import find_benefit_of_list
 from services.commission.decisions.review.refused import find_calculated_refusal
 from services.commission.decisions.review.review import Review, find_reviewable_benefit, load_review
 from shared.case.case import Case
+from shared.case.disputes.reduction import find_open_reduction_hearing
 from shared.case.loading import load_case
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.coverage import CaseGrant, find_all_subjects, list_beneficiaries
 from shared.case.money.figures import build_subject_id_for_reference_amounts
+from shared.case.people.parties import load_ids_of_parties
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import ApplicationDecided, ApplicationDetermined, PaymentMade
 from shared.contracts.hearing import RefusalIntended
@@ -34,7 +36,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow, EventStore
 
 DELETE_ROWS_SQL = "delete from views.benefit_reviews where subject = any($1::text[])"
-INSERT_ROW_SQL = "insert into views.benefit_reviews values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)"
+INSERT_ROW_SQL = "insert into views.benefit_reviews values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)"
 IS_ANY_STORED_SQL = """select exists(select from views.benefit_reviews where subject = any($2::text[]))
   or exists(select from held where reader = $1 and subject = any($2::text[]))"""
 COUNT_ROWS_SQL = "select count(*) from views.benefit_reviews"
@@ -58,7 +60,7 @@ FREQUENT_EVENTS_WITHOUT_EFFECT = frozenset({PaymentMade.name(), PaymentConfirmed
 
 
 class ReviewRow(NamedTuple):
-    """`sources` are the subjects and streams whose events can change the row. The fields after it say which figures can."""
+    """`sources` are the subjects and streams whose events can change the row. The next four fields say which figures can."""
 
     subject: str
     provider: str
@@ -71,6 +73,8 @@ class ReviewRow(NamedTuple):
     figure_entries: int
     last_figure_day: date
     files_digest: str
+    is_being_heard: bool
+    parties: list[str]
 
 
 async def project_review(work: UnitOfWork, subject: str) -> ReviewRow | None:
@@ -108,6 +112,8 @@ async def project_review(work: UnitOfWork, subject: str) -> ReviewRow | None:
         figure_entries=entries,
         last_figure_day=max(figure_days),
         files_digest=compute_digest_of_figure_files(),
+        is_being_heard=find_open_reduction_hearing(case) is not None,
+        parties=await load_ids_of_parties(work, case) if review.causes else [],
     )
 
 

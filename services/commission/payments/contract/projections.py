@@ -4,6 +4,7 @@ from decimal import Decimal
 from uuid import UUID
 
 from shared.case.case import Case
+from shared.case.competition import find_call_for_applications
 from shared.case.money.payment_orders import (
     calculate_sum_on_its_way,
     find_contract_task,
@@ -16,6 +17,7 @@ from shared.case.projections import ProjectionContext, load_projection_context
 from shared.case.routine_events import is_pay_list_confirmation
 from shared.contracts.case import ApplicationWithdrawn
 from shared.contracts.commission import ContractSigned
+from shared.contracts.intake import RegistrationCorrected, RepresentativeNamed
 from shared.contracts.payment_orders import ContractBalanceChanged, ContractPaymentReturned, PaymentConfirmed
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
@@ -25,7 +27,7 @@ CREATE_TABLE_SQL = """create table {table}(
   is_ordered boolean not null, -- the money is on its way, so there is no task
   task text, sum numeric, -- what is due, or else what is on its way
   order_number int not null, ordered_at timestamptz not null, -- of the latest order
-  parties text[] not null
+  call text, parties text[] not null
 );
 create index on {table}(provider, number)"""
 COUNT_TASKS_SQL = """select count(*) filter (where not is_ordered) as contracts,
@@ -34,11 +36,12 @@ from views.contract_tasks where provider = (select $1::text)"""
 LIST_TASKS_SQL = """select subject from views.contract_tasks where provider = $1 and is_ordered = $2
 order by number limit $3 offset $4"""
 MONEY_EVENTS = (ContractSigned, ContractBalanceChanged, ContractPaymentReturned, PaymentConfirmed, ApplicationWithdrawn)
-MONEY_EVENT_NAMES = frozenset(event.name() for event in MONEY_EVENTS)
+PARTY_EVENTS = (RegistrationCorrected, RepresentativeNamed)
+RELEVANT_EVENT_NAMES = frozenset(event.name() for event in (*MONEY_EVENTS, *PARTY_EVENTS))
 
 
-def is_contract_money_event(row: EventRow) -> bool:
-    return row.type in MONEY_EVENT_NAMES
+def is_contract_task_event(row: EventRow) -> bool:
+    return row.type in RELEVANT_EVENT_NAMES
 
 
 def project_contract_task(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
@@ -46,7 +49,9 @@ def project_contract_task(subject: str, rows: list[EventRow], context: Projectio
     is_ordered = is_contract_money_on_its_way(case)
     if case.is_erased or not (is_ordered or find_contract_task(case)):
         return []
-    registered = {"provider": case.registered.provider, "number": case.registered.number}
+    registered: dict[str, object] = {"provider": case.registered.provider, "number": case.registered.number}
+    call = find_call_for_applications(case)
+    registered["call"] = f"{case.registered.procedure}/{call.code}" if call else None
     state = {"is_ordered": is_ordered, "task": find_contract_task(case), "sum": _find_sum_to_pay(case)}
     people = {"person": case.person, "parties": list_ids_of_parties(case, context)}
     return [{"subject": subject, **registered, **state, **people, **_describe_latest_order(case)}]
@@ -76,11 +81,11 @@ def _describe_latest_order(case: Case) -> dict[str, object]:
 CONTRACT_TASKS_PROJECTION = Projection(
     "contract_tasks",
     CREATE_TABLE_SQL,
-    is_contract_money_event,
+    is_contract_task_event,
     load_projection_context,
     project_contract_task,
     person_column="person",
-    fold_version=2,
+    fold_version=3,
     ignores=is_pay_list_confirmation,
 )
 

@@ -28,11 +28,13 @@ from shared.web.command_request import begin_unit_of_work_for_reading, log_data_
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 
+PAY_LIST_TABLE_PATH = "/payments/{provider}/pay-lists/{number}"
+
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["payments"])
 
 
 @router.get(
-    "/payments/{provider}/pay-lists/{number}",
+    PAY_LIST_TABLE_PATH,
     name="drawn_list",
     summary="A pay list as a table for the bank",
     response_class=Response,

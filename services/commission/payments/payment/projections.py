@@ -41,10 +41,13 @@ CREATE_TABLE_SQL = """create table {table}(
   subject text not null, entitlement uuid not null, provider text not null, number text not null, sums numeric[] not null,
   has_details boolean not null,
   goods boolean not null, due date[] not null, owed numeric not null, stopped boolean not null, changed timestamptz not null,
-  person uuid not null, is_disputed boolean not null, pay_by json, primary key (subject, entitlement)
+  person uuid not null, is_disputed boolean not null, pay_by json,
+  first_due timestamptz, -- the deadline in `pay_by`, unless the payment is held
+  primary key (subject, entitlement)
 );
 create index on {table}(provider, number, entitlement);
 create index on {table}(entitlement);
+create index on {table}(provider, first_due) where first_due is not null;
 create index on {table}(provider) where not (has_details or goods)"""
 ENTITLEMENT_TOTALS = Totals(
     """{rows} left join lateral (
@@ -165,6 +168,10 @@ class PaymentConditions(NamedTuple):
     def from_case(cls, case: Case) -> "PaymentConditions":
         return cls(is_overpayment_debt_disputed(case), build_payment_deadline_response_fields(case, list))
 
+    @property
+    def running_deadline(self) -> datetime | None:
+        return datetime.fromisoformat(self.pay_by["due"]) if self.pay_by and not self.pay_by["held"] else None
+
 
 def is_entitlement_projection_event(row: EventRow) -> bool:
     return row.type == ShareChanged.name() or is_case_event(row)
@@ -181,12 +188,14 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
     if any(row.type in collect_event_names(ApplicationDetermined) for row in rows):
         case = context.get_case("commission", subject, rows)
         if (gives := get_granted_benefit(case)) and (gives.payments or gives.schedule is not None):
+            conditions = PaymentConditions.from_case(case)
             identity = {
                 "entitlement": subject,
                 "provider": case.registered.provider,
                 "number": case.registered.number,
                 "person": case.person,
-                **PaymentConditions.from_case(case)._asdict(),
+                "first_due": conditions.running_deadline,
+                **conditions._asdict(),
             }
             status = calculate_payment_status(case, gives)
             status_columns = _build_payment_status_columns(
@@ -223,7 +232,7 @@ ENTITLEMENTS_PROJECTION = Projection(
     load_projection_context,
     project_entitlements,
     person_column="person",
-    fold_version=2,
+    fold_version=3,
     inputs_version=get_all_calendar_data_versions,
     totals=ENTITLEMENT_TOTALS,
     ignores=is_reminder_or_confirmation,
@@ -256,6 +265,17 @@ async def query_entitlements_in_category(
         row["entitlement"]: PaymentConditions(row["is_disputed"], row["pay_by"] and from_json(row["pay_by"]))
         for row in await store.pool.fetch(query, provider, today, limit, skip)
     }
+
+
+async def query_earliest_payment_deadline(
+    store: EventStore, provider: str, today: date, category: EntitlementCategory
+) -> datetime | None:
+    query = (
+        f"select first_due {FROM_PROVIDER_ENTITLEMENTS_SQL} and first_due is not null"
+        f" and {SQL_FILTER_BY_ENTITLEMENT_CATEGORY[category]} order by first_due limit 1"
+    )
+    due: datetime | None = await store.pool.fetchval(query, provider, today)
+    return due
 
 
 async def query_benefits_on_hold_without_notice(

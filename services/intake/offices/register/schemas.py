@@ -63,6 +63,7 @@ class RegisterRow(BaseModel):
     applicant: str | None
     address: str | None = Field(None, description="Where the applicant lives; only with `addresses=true`")
     about: str | None = Field(description="The subject of the application", examples=["Наубайхана"])
+    has_own_title: bool = Field(True, description="False if the form asks for no subject, so `about` names the service")
     procedure: str
     unit: str | None = Field(description="The code of the settlement")
     channel: Literal["paper", "portal"]
@@ -167,6 +168,7 @@ def _build_register_row_response(
         id=row["subject"],
         applicant=row["applicant"] if is_readable else None,
         about=row["about"] if is_readable and row["applicant"] and row["about"] else None,
+        has_own_title=edition.procedure.form.has_field("title"),
         sum=f"{row['sum']:.2f}" if is_readable and row["sum"] is not None else None,
         executor=executor,
         overdue=row["due"] is not None and row["due"] < now,

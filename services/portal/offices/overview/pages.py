@@ -146,10 +146,11 @@ async def _count_users_own_tasks(visit: PortalRequestContext) -> OwnWork | None:
     if (queue := work.queue) is None:
         return {"tasks": None, "late": 0, "escalated": 0, "today": 0}
     own = queue["own"]
+    escalated = work.count_escalated_beside_queue()
     return {
-        "tasks": own["all"] + work.count_beside_queue(QUEUE_TABS["all"]),
-        "late": own["late"] + work.count_beside_queue(QUEUE_TABS["overdue"]),
-        "escalated": queue["counts"]["all"] - own["all"],
+        "tasks": own["all"] + work.count_beside_queue(QUEUE_TABS["all"]) - escalated,
+        "late": own["late"] + work.count_beside_queue(QUEUE_TABS["overdue"]) - escalated,
+        "escalated": queue["counts"]["all"] - own["all"] + escalated,
         "today": own["today"] + work.count_beside_queue(QUEUE_TABS["today"]),
     }
 
