@@ -10,7 +10,7 @@ from tests.commission.contracts import win_grant
 from tests.commission.debts import pay_april
 from tests.commission.district import District
 from tests.commission.office import BOLAT, CLERK, EXECUTOR, HEAD, CommissionDriver
-from tests.commission.revocations import demand_part, withdraw_demand
+from tests.commission.revocations import AT, demand_part, withdraw_demand
 from tests.commission.treasury import Treasury, name_pay_list
 
 
@@ -69,12 +69,17 @@ async def test_pay_list_is_work_until_it_is_downloaded_or_a_treasury_fetches_lis
 async def test_demand_is_work_once_its_day_has_passed(office: CommissionDriver) -> None:
     district = await District(office).set_up()
     application = await pay_april(district)
-    await demand_part(office, application, repay_by=(repay_by := office.clock.at + timedelta(days=1)))
-    assert await list_work(office, EXECUTOR) == []
-    office.clock.at = repay_by + timedelta(seconds=1)
-    assert [await list_work(office, account, "sum") for account in (EXECUTOR, HEAD)] == [[("debt", "100.00")]] * 2
+    await demand_part(office, application, repay_by=(repay_by := AT + timedelta(days=30)))
+
+    async def list_debts(account: UUID, now: datetime) -> list[str]:
+        office.clock.at = now
+        return [owed for kind, owed in await list_work(office, account, "sum") if kind == "debt"]
+
+    assert await list_debts(EXECUTOR, repay_by) == []
+    later = repay_by + timedelta(seconds=1)
+    assert [await list_debts(account, later) for account in (EXECUTOR, HEAD)] == [["100.00"], ["100.00"]]
     await withdraw_demand(office, application)
-    assert await list_work(office, EXECUTOR) == []
+    assert await list_debts(EXECUTOR, later) == []
 
 
 async def test_contract_is_work_unless_a_treasury_has_its_order(office: CommissionDriver) -> None:

@@ -98,6 +98,11 @@ class Grant:
     async def read_tasks(self) -> list[str]:
         return [task["step"] for task in (await self.read("/api/notification/v1/work"))["items"]]
 
+    async def read_current_tasks(self) -> list[tuple[str, bool]]:
+        """Return each task that can be done now, and whether it is overdue."""
+        tasks = (await self.read("/api/notification/v1/current-work"))["items"]
+        return [(task["step"], task["overdue"]) for task in tasks]
+
     async def audit_debt(self) -> Decimal:
         [[case]] = await audit(self.player)
         return case.owed

@@ -189,7 +189,10 @@ async def test_report_is_accepted_while_the_unspent_rest_is_back(office: Office)
     assert await grant.read_next_step() == "return-money"
     *_, message = (await grant.read("/api/notification/v1/applications/{}"))["messages"]
     assert (message["template"], re.sub(r"\D", "", message["text"])) == ("return-asked", "50000")
+    await grant.wait(20)  # The executor's ten working days would have passed.
+    assert await grant.read_current_tasks() == []
     await grant.do("record-voluntary-contract-return", "commission A", sum="50000")
+    assert await grant.read_current_tasks() == [("review_obligation", False)]
     review = await grant.read_review()
     assert (review["shows_breach"], review["return_to_close"]) == (False, None)
     assert await grant.read_next_step() == "review-report"

@@ -338,7 +338,9 @@ class ActionSender:
     async def send_pay_list(self, action: Action) -> None:
         """Send the bank a list of all payments that are due. The API refuses the command if none is due."""
         path = f"{COMMISSION_PATH}/payments/{self.office.provider}/pay-lists"
-        await self._send(action, self.office.find_official_username(Role.EXECUTOR), path, {})
+        executor = self.office.find_official_username(Role.EXECUTOR)
+        if number := await self._send(action, executor, path, {}):
+            await (await self.logins.get_official_client(executor)).file(f"{path}/{number}")
 
     # -- notification
 

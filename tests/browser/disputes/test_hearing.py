@@ -63,6 +63,7 @@ async def test_head_answers_an_objection_while_the_queue_shows_each_stage(
     assert len(objector.select("[data-objection] a")) == 1
     await installation.wait_until_consistent(case.driver.application)
 
+    await case.set_clock("2026-03-05 15:00")  # From here, no date reads "today" or "tomorrow".
     remarks = await open_task(official, layout, case, "determine")
     assert all(text in remarks for text in ("қарсылық түсті", "10 наурыз, 18:30", "11 наурыз, 09:00", "13 наурыз"))
     await case.set_clock("2026-03-11 09:00")

@@ -3,7 +3,7 @@
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from typing import Any
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import pytest
 
@@ -12,7 +12,8 @@ from services.intake.cases.takeover.claims import find_claim
 from services.intake.cases.takeover.projections import list_all_members
 from shared.case.money.payment_status import get_granted_sum_by_month
 from shared.case.money.recalculations import find_household_of_month, get_current_benefit
-from shared.contracts.intake import ApplicantErased, FigureSet
+from shared.contracts.intake import ApplicantErased, FigureSet, OfficialNamed
+from shared.contracts.personal import Personal
 from shared.contracts.successors import DecisionCancelled
 from shared.kernel.commands import chunks
 from tests.commission.calculated import MONTHLY, NAMED, require_journal_to_agree
@@ -37,9 +38,19 @@ SPOUSE, CHILD, NEWBORN = 1, 2, 3
 
 @pytest.fixture
 async def district(shared_office: CommissionDriver, monkeypatch: pytest.MonkeyPatch) -> District:
+    return await set_up_district(shared_office, monkeypatch)
+
+
+@pytest.fixture
+async def only_district(office: CommissionDriver, monkeypatch: pytest.MonkeyPatch) -> District:
+    """All districts have one deciding office, so the shared service would add other tests' reviews to its work."""
+    return await set_up_district(office, monkeypatch)
+
+
+async def set_up_district(office: CommissionDriver, monkeypatch: pytest.MonkeyPatch) -> District:
     monkeypatch.setattr(subscription, "PAUSE_BETWEEN_BATCHES_SECONDS", 0)
-    shared_office.grants.clear()
-    district = await District(shared_office, applicant_kind="citizen").set_up()
+    office.grants.clear()
+    district = await District(office, applicant_kind="citizen").set_up()
     await district.publish_edition(False, what=BENEFITS, fields=FIELDS, once_a_year=None)
     await enter_figure(district, "40000.00")
     return district
@@ -63,7 +74,9 @@ async def grant_family(district: District, applicant: int = 0, what: str = "help
     return family
 
 
-async def recalculate(district: District, family: UUID, month: int, *members: int, income: int = 180_000) -> None:
+async def recalculate(
+    district: District, family: UUID, month: int, *members: int, income: int = 180_000, **more: bool
+) -> None:
     await district.office.post_ok(
         HEAD,
         f"/determinations/{family}/recalculations",
@@ -71,6 +84,7 @@ async def recalculate(district: District, family: UUID, month: int, *members: in
         answers=build_answers(len(members), income),
         household=[{"number": IINS[member], "name": "Айгүл Серікқызы Омарова"} for member in members],
         reasons="-",
+        **more,
     )
 
 
@@ -127,6 +141,50 @@ async def test_benefit_follows_a_members_circumstance(
     assert await district.lift_circumstance(SPOUSE, why, ground) is None
     assert await list_causes(district) == ["report-withdrawn"]
     assert await follow_review(district, family) == restored
+
+
+async def read_review_work(district: District, account: UUID = HEAD, part: str = "all") -> list[tuple[Any, ...]]:
+    await list_causes(district)
+    groups = (await district.office.get_json(account, f"/current-work?part={part}"))["groups"]
+    return [
+        (group["count"], group["late"], group["today"], [UUID(item["application"]) for item in group["items"]])
+        for group in groups
+        if group["kind"] == "review"
+    ]
+
+
+async def test_reviews_are_the_deciding_officials_work_by_deadline(only_district: District) -> None:
+    """Ten working days from 1 and 2 June end on 15 and 16 June."""
+    late, today = await grant_family(only_district), await grant_family(only_district, 3)
+    for day, member in ((1, SPOUSE), (2, 4)):
+        only_district.set_date(6, day)
+        await only_district.record_circumstance(member, "2016-05-01")
+        await list_causes(only_district)
+    only_district.set_date(6, 16)
+    assert await read_review_work(only_district, EXECUTOR) == []
+    for part, listed in (("all", [late, today]), ("late", [late]), ("today", [today])):
+        assert await read_review_work(only_district, part=part) == [(2, 1, 1, listed)]
+
+
+async def test_review_is_no_work_while_its_reduction_is_heard(only_district: District) -> None:
+    family = await grant_family(only_district)
+    await only_district.record_circumstance(SPOUSE, "2016-04-19")
+    assert await read_review_work(only_district) == [(1, 0, 0, [family])]
+    only_district.office.clock.at = datetime(2026, 4, 9, 5, tzinfo=UTC)  # The law had no hearing in 2016.
+    await recalculate(only_district, family, 5, CHILD, announce=True)
+    assert (await list_causes(only_district), await read_review_work(only_district)) == (["member-reported"], [])
+
+
+async def test_review_is_no_work_of_a_member_of_its_family(only_district: District) -> None:
+    family, relative = await grant_family(only_district), uuid4()
+    await only_district.record_circumstance(SPOUSE, "2016-04-19")
+    office = only_district.office
+    office.grants[relative] = office.grants[HEAD]
+    await office.vault.create_key(relative)
+    number = Personal(person=relative, text=IINS[CHILD])
+    named = OfficialNamed(happened_at=office.clock.at, called=number, number=number)
+    await office.deliver_event("intake", str(relative), named, relative)
+    assert [await read_review_work(only_district, one) for one in (HEAD, relative)] == [[(1, 0, 0, [family])], []]
 
 
 async def test_family_keeps_the_month_in_which_a_member_died(district: District) -> None:

@@ -89,6 +89,14 @@ async def test_approval_is_the_chairs_work_only_when_no_hearing_blocks_it(sittin
     assert await list_tasks() == [["Хаттаманы бекіту"], []]
 
 
+async def test_objection_is_the_secretarys_work_while_members_still_sign(sitting: HeldSitting) -> None:
+    await sitting.switch_policy_on()
+    await sitting.record_votes()
+    await sitting.office.draft_protocol(sitting.id)
+    await sitting.object()
+    assert await sitting.list_current_tasks(FARIDA) == ["Қарсылыққа жауап беру"]
+
+
 async def test_protocol_waits_for_the_time_from_the_delivery(office: CommissionDriver) -> None:
     sitting = await hold_sitting(office, json.loads(load_test_edition().text), "paper")
     for policy in ("hearing", "delivery"):
