@@ -52,6 +52,7 @@ def current_work(queue=404, at_sittings=(), of_commission=(), of_intake=()):
     """Return the responses of `stub_api` for the page "My work". `of_commission` and `of_intake` are groups of work."""
     if isinstance(queue, dict):
         queue = {"groups": [], "grounds": {}, "negative_reports": {}, "sitting_schedules": {}} | queue
+        queue["items"] = [{"procedure": {"code": "act/service"}} | task for task in queue.get("items", ())]
     return {
         "/api/notification/v1/current-work": queue,
         "/api/commission/v1/current-work": {"sitting_tasks": list(at_sittings), "groups": list(of_commission)},

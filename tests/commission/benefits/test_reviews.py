@@ -42,9 +42,9 @@ async def district(shared_office: CommissionDriver, monkeypatch: pytest.MonkeyPa
 
 
 @pytest.fixture
-async def only_district(office: CommissionDriver, monkeypatch: pytest.MonkeyPatch) -> District:
+async def only_district(own_office: CommissionDriver, monkeypatch: pytest.MonkeyPatch) -> District:
     """All districts have one deciding office, so the shared service would add other tests' reviews to its work."""
-    return await set_up_district(office, monkeypatch)
+    return await set_up_district(own_office, monkeypatch)
 
 
 async def set_up_district(office: CommissionDriver, monkeypatch: pytest.MonkeyPatch) -> District:
