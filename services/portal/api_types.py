@@ -3535,6 +3535,14 @@ class PaymentTimeLimit(TypedDict):
 
 
 @final
+class Duty(TypedDict):
+    paragraph: str | None
+    assumed: bool
+    title: TrilingualName
+    only_if: str | None
+
+
+@final
 class BenefitRules(TypedDict):
     what: list[BenefitDefinition]
     once_a_year: RuleWithLegalSource | None
@@ -3543,6 +3551,7 @@ class BenefitRules(TypedDict):
     stops: list[ProcedureProcedureStop]
     recovery: Recovery | None
     carry_out: PaymentTimeLimit | None
+    duties: list[Duty]
 
 
 @final

@@ -11,6 +11,7 @@ from shared.case.projections import ProjectionContext, is_case_event, load_proje
 from shared.case.routine_events import is_reminder_or_confirmation
 from shared.contracts.demands import DemandApplied
 from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.projections.shortcut import keep_rows
 from shared.kernel.store.event_store import EventRow, EventStore
 
 CREATE_TABLE_SQL = """create table {table}(
@@ -45,6 +46,7 @@ UNPAID_DEMANDS_PROJECTION = Projection(
     inputs_version=get_all_calendar_data_versions,
     find_dependents=find_successors_that_inherit_parties,
     ignores=is_reminder_or_confirmation,
+    on_steady=keep_rows,
 )
 
 
