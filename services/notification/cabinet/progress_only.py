@@ -1,7 +1,9 @@
 """Removes from an application's state the fields that a reader may not see. An operator, for example, sees only progress."""
 
-from typing import Any
+from types import NoneType
+from typing import Any, get_args
 
+from services.notification.cabinet.schemas import ApplicationStateResponse
 from shared.case.people.read_access import CasePart
 
 MESSAGE_TEMPLATES_WITH_BANK_ACCOUNT = ("payment-made", "account-changed")
@@ -39,6 +41,9 @@ STATE_FIELDS_WITHOUT_PERSONAL_DATA = frozenset(
     }
 )
 """The fields of an application's state that hold no personal data. An operator sees a new field only once it is listed here."""
+NULLABLE_STATE_FIELDS = frozenset(
+    name for name, field in ApplicationStateResponse.model_fields.items() if NoneType in get_args(field.annotation)
+)
 
 
 def hide_state_fields_user_may_not_read(state: dict[str, Any], part: CasePart) -> dict[str, Any]:
@@ -98,8 +103,12 @@ def _withhold_payment_details(state: dict[str, Any]) -> dict[str, Any]:
 
 
 def withhold_personal_data(state: dict[str, Any]) -> dict[str, Any]:
-    """Return the application's rendered state with its personal data set to null or empty, so it still matches the schema."""
-    emptied: dict[str, Any] = {name: [] if isinstance(value, list) else None for name, value in state.items()}
+    """Return the application's rendered state with its personal data set to null or empty, so it still matches the schema.
+
+    A field that can be neither, such as a flag, is left out, and so needs a default in the schema.
+    """
+    emptied: dict[str, Any] = dict.fromkeys(name for name in state if name in NULLABLE_STATE_FIELDS)
+    emptied |= {name: [] for name, value in state.items() if isinstance(value, list)}
     asked, result = state["corrections_asked"], state["result"]
     return {
         **emptied,
