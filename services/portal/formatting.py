@@ -51,6 +51,12 @@ def _choose_plural_form(number: str, language: Language) -> int:
     return {"one": 0, "few": 1}.get(Locale.parse(BABEL_LOCALES[language]).plural_form(Decimal(number)), -1)
 
 
+def _convert_from_utc(text: str) -> str:
+    """Move an instant in UTC to the default time zone. Any other is already in the local time of its act."""
+    is_utc = text.endswith(("Z", "+00:00"))
+    return datetime.fromisoformat(text).astimezone(DEFAULT_TIME_ZONE).isoformat() if is_utc else text
+
+
 def group_digits(amount: str) -> str:
     """Write a sum for an input, such as 18 000 000. Any other text stays as it is."""
     match = re.fullmatch(r"([0-9]{1,18})(?:\.00|(\.[0-9]{1,2}))?", amount)
@@ -114,13 +120,16 @@ class PageFormatter:
         return _format_day(date.fromisoformat(text), "MMMM y", self.language)
 
     def format_day_and_time(self, text: str) -> str:
+        text = _convert_from_utc(text)
         return f"{self.format_relative_date(text)}, {text[11:16]}"
 
     def format_deadline(self, text: str) -> str:
+        text = _convert_from_utc(text)
         return self.format_relative_date(text) + self._format_deadline_time(text)
 
     def format_dated_deadline(self, text: str) -> str:
         """For a sentence in which "today" or "tomorrow" would not fit."""
+        text = _convert_from_utc(text)
         return self.format_date(text) + self._format_deadline_time(text)
 
     def _format_deadline_time(self, text: str) -> str:

@@ -23,6 +23,12 @@ def test_deadline_has_its_year_and_time_only_where_they_matter(due, shown):
     assert PageFormatter("ru", "2026-04-29T06:00:00Z", WORDS).format_deadline(f"{due}:00+05:00") == shown
 
 
+def test_deadline_in_utc_is_shown_in_local_time():
+    say = PageFormatter("ru", "2026-04-29T06:00:00Z", WORDS)
+    for format_time in (say.format_deadline, say.format_dated_deadline, say.format_day_and_time):
+        assert format_time("2026-05-02T20:30:00Z") == "3 мая, 01:30"
+
+
 def test_year_turns_at_midnight_in_kazakhstan():
     say = PageFormatter("ru", "2026-12-31T19:30:00Z", WORDS)
     assert [say.format_date("2026-12-30"), say.format_date("2027-01-05")] == ["30 декабря 2026", "5 января"]
