@@ -3,6 +3,7 @@
 import json
 
 import httpx
+import pytest
 from starlette.responses import JSONResponse
 
 from services.portal.form_signing import FormSigner
@@ -22,6 +23,21 @@ OPINION = {
         }
     },
 }
+PEOPLE = [{"const": name.lower(), "title": name} for name in ("Asel", "Bolat", "Dana")]
+NEW_BODY = {
+    "name": "form-body",
+    "href": "/bodies",
+    "form": {
+        "properties": {
+            "kind": {"const": "council"},
+            "provider": {"const": "abai"},
+            **{seat: {"title": seat, "oneOf": PEOPLE} for seat in ("chair", "deputy", "secretary")},
+            "member": {"title": "Members", "type": "array", "items": {"oneOf": PEOPLE}},
+            "since": {"title": "From", "format": "date"},
+        }
+    },
+}
+SINCE = {"since": "2026-04-01"}
 
 
 async def submit(
@@ -79,12 +95,31 @@ async def test_refused_signature_says_that_the_opinion_is_recorded() -> None:
 
 
 async def test_refused_appointments_are_named() -> None:
-    people = [{"const": name.lower(), "title": name} for name in ("Asel", "Bolat", "Dana")]
-    members = {"title": "Members", "type": "array", "items": {"oneOf": people}}
-    fields = {"kind": {"const": "council"}, "provider": {"const": "abai"}, "member": members}
-    offer = {"name": "form-body", "href": "/bodies", "form": {"properties": fields}}
     response, _ = await submit(
-        "/bodies/form-body", offer, {"member": ["asel", "dana"]}, bodies=ACCEPTED, appointments=409
+        "/bodies/form-body", NEW_BODY, SINCE | {"member": ["asel", "dana"]}, bodies=ACCEPTED, appointments=409
     )
     assert "The body is formed, but not everybody is appointed" in response.text
     assert [f"{name}: Не вышло" in response.text for name in ("Asel", "Bolat", "Dana")] == [True, False, True]
+
+
+@pytest.mark.parametrize(
+    ("typed", "message"),
+    [
+        ({"chair": "asel", "deputy": "asel"}, "deputy: The chair cannot be their own deputy"),
+        ({"chair": "stranger"}, "chair: Choose a person from the list"),
+        ({"member": ["asel", "stranger"]}, "Members: Choose a person from the list"),
+        ({"since": ""}, "From: Enter the day"),
+        ({"since": "2026-02-30"}, "From: Enter the day"),
+    ],
+)
+async def test_wrong_seats_form_no_body(typed: dict[str, object], message: str) -> None:
+    response, sent = await submit("/bodies/form-body", NEW_BODY, SINCE | typed, bodies=ACCEPTED, appointments=ACCEPTED)
+    assert (response.status_code, sent) == (422, [])
+    assert message in response.text
+
+
+async def test_chair_or_secretary_is_not_seated_as_a_member_too() -> None:
+    typed = SINCE | {"chair": "asel", "secretary": "bolat", "member": ["asel", "bolat", "dana"]}
+    _, sent = await submit("/bodies/form-body", NEW_BODY, typed, bodies=ACCEPTED, appointments=ACCEPTED)
+    seats = {"chair": "asel", "secretary": "bolat", "member": "dana"}
+    assert [body for _, _, body in sent[1:]] == [SINCE | {"seat": seat, "account": who} for seat, who in seats.items()]

@@ -389,6 +389,15 @@ seats-nobody:
   ru: Пока ни у кого нет роли председателя, секретаря или члена. Если сначала дать роли на странице «Люди», здесь можно будет назначить весь состав сразу.
   en: Nobody holds the role of chair, secretary or member yet. If you first give these roles on the page “People”, you can fill all seats here at once.
 seats-members: {kk: "Мүшелер", ru: "Члены", en: "Members"}
+seats-members-hint:
+  kk: Төраға, орынбасар немесе хатшы болып таңдалған адам, белгіленсе де, мұнда мүше болып тағайындалмайды.
+  ru: Тот, кто выбран председателем, заместителем или секретарём, не назначается здесь ещё и членом, даже если отмечен.
+  en: Whoever is chosen as chair, deputy or secretary is not also appointed here as a member, even if ticked.
+seats-not-formed: {kk: "Орган құрылмады", ru: "Орган не создан", en: "The body is not formed"}
+seats-not-offered: {kk: "Тізімдегі адамды таңдаңыз", ru: "Выберите человека из списка", en: "Choose a person from the list"}
+seats-own-deputy: {kk: "Төраға өзінің орынбасары бола алмайды", ru: "Председатель не может быть своим заместителем", en: "The chair cannot be their own deputy"}
+seats-no-day: {kk: "Тағайындау күнін көрсетіңіз", ru: "Укажите день назначения", en: "Enter the day of the appointment"}
+seats-no-chair: {kk: "Органның әзірге төрағасы жоқ. Оны тағайындаңыз.", ru: "У органа пока нет председателя. Назначьте его.", en: "The body has no chair yet. Appoint one."}
 seats-since: {kk: "Қай күннен бастап тағайындалады", ru: "С какого дня назначены", en: "Appointed from"}
 seats-not-filled: {kk: "Орган құрылды, бірақ бәрі тағайындалмады", ru: "Орган создан, но назначены не все", en: "The body is formed, but not everybody is appointed"}
 seats-not-filled-how:

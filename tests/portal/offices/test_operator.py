@@ -126,6 +126,7 @@ async def test_member_who_leaves_later_is_not_yet_a_former_member():
     current, former = page.text.split("Former members")
     assert [re.findall("Asel|Bolat|Dana", part) for part in (current, former)] == [["Asel"], ["Bolat"]]
     assert "leaves on 2 December<" in current
+    assert "The body has no chair yet" in current
 
 
 async def test_person_search_text_never_appears_in_a_url():
