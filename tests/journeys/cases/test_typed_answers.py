@@ -5,8 +5,11 @@ from typing import Any
 import pytest
 from jsonschema import Draft202012Validator
 
+from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.online_filing import fill_draft_application
+from reglament.examples.format import parse_local_time
+from reglament.examples.loading import load_example_case
 from shared.case.answers import collect_case_answers
 from tests.documents.pdf_text import extract_pdf_text as words_on
 from tests.journeys.available_commands import FormFiller, fetch_available_commands
@@ -217,6 +220,23 @@ async def test_draft_asks_again_after_its_household_changes(installation: Instal
         "1.born": "1990-01-01",
         "2.born": "2022-03-03",
     }
+
+
+async def test_draft_keeps_a_typed_sum_that_equals_the_default(installation: Installation) -> None:
+    procedure = "example-grants-2026/innovation"
+    published, example = load_example_case(procedure, "granted")
+    stage = await installation.get_stage(procedure, parse_local_time(example.acts[0].at, published.edition.act.zone))
+    case = ExampleCaseDriver(await stage.prepare_for_case(example), example.model_copy(update={"rivals": ()}))
+    await case.perform_action(example.acts[0])
+    cabinet = await case.get_applicant_client()
+    draft = await cabinet.command("/api/intake/v1/drafts", {"procedure": procedure})
+    path = f"/api/intake/v1/drafts/{draft['id']}"
+    project = {"title": "Жоба", "kind_of_activity": "Аспап жасау", "project_months": "1", "jobs": "2"}
+    project |= {"budget.1.item": "Жабдық", "budget.1.from_grant": "1000000", "budget.1.own_funds": "900000"}
+    for typed in ({"amount": "1000000"}, {}):
+        await cabinet.command(f"{path}/project", {"project": project | typed})
+        form = next(c["form"] for c in await cabinet.get(f"{path}/commands") if c["name"] == "give-project")
+        assert form["properties"]["project"]["properties"]["amount"].get("default") == typed.get("amount")
 
 
 async def test_draft_suggests_the_applicants_answers_of_an_estimate(installation: Installation) -> None:

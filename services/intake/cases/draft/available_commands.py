@@ -93,8 +93,8 @@ def _build_form_answers_command(
     content = draft.content
     form = build_application_form_schema(draft.edition, language, () if has_members else draft.household_names)
     answers = dict(content.project or content.suggested.get("project") or {})
-    if answers.get("amount") == draft.answers.default_sum:  # Left empty, it follows the changed answers.
-        answers.pop("amount", None)
+    if not content.is_sum_typed and answers.get("amount") == draft.answers.default_sum:
+        answers.pop("amount", None)  # Left empty, it follows the changed answers.
     project = prefill_schema_defaults(make_sum_optional(form, draft.edition, language), answers)
     suggested = [] if content.project else content.suggested.get("applicant", {}).get("household", [])
     return CandidateCommand(

@@ -53,12 +53,14 @@ class DraftContent(BaseModel):
     signs. `refused` is the reason why a submitted draft was returned. `suggested` holds values from an earlier
     application, by section. They only prefill the forms, so none is filed until the applicant has saved its section.
     `early_household` holds the members that came with the answers, until the applicant's details are saved.
+    `is_sum_typed` tells a requested sum that the applicant typed from its default, which follows the other answers.
     """
 
     model_config = ConfigDict(frozen=True)
 
     applicant: dict[str, Any] | None = None
     project: dict[str, str] | None = None
+    is_sum_typed: bool = False
     documents: dict[str, OneOrSeveralDigests] = {}
     representative: dict[str, Any] | None = None
     suggested: dict[str, dict[str, Any]] = {}
@@ -76,7 +78,8 @@ class DraftContent(BaseModel):
 
     def compute_content_digest(self, part: str | None = None) -> str:
         """Return the digest of one section, or of all the content that will be filed."""
-        data = self.model_dump(mode="json", exclude={"suggested", "early_household", "handed_in", "refused"})
+        not_filed = {"is_sum_typed", "suggested", "early_household", "handed_in", "refused"}
+        data = self.model_dump(mode="json", exclude=not_filed)
         return digest_of(canonical({"said": data[part] if part else data}))
 
     def without_obsolete_documents(self, procedure: Procedure) -> "DraftContent":

@@ -263,7 +263,8 @@ async def set_form_answers(work: UnitOfWork, acting: ActorContext, draft: UUID, 
     answers = replace(current.answers, written=command.project, relatives=len(current.content.household))
     raise_combined_request_errors(check_applicant_answers(answers))
     await require_requested_sum_within_ceiling(work, current.edition, command.project, work.now)
-    return await save_draft(work, current, project=answers.plain | answers.typed.answers)
+    is_sum_typed = bool(command.project.get("amount"))
+    return await save_draft(work, current, project=answers.plain | answers.typed.answers, is_sum_typed=is_sum_typed)
 
 
 def _replace_household(draft: LoadedDraftApplication, members: HouseholdInput) -> LoadedDraftApplication:
