@@ -128,6 +128,26 @@ greater:
     kk: "{gt} санынан үлкен сан енгізіңіз."
     ru: "Введите число больше {gt}."
     en: "Enter a number greater than {gt}."
+sum-not-positive:
+  types: [sum_not_positive]
+  what:
+    kk: Сома нөлден көп болуы керек
+    ru: Сумма должна быть больше нуля
+    en: The sum must be above zero
+  how:
+    kk: Соманы түзетіңіз.
+    ru: Исправьте сумму.
+    en: Correct the sum.
+no-default-sum:
+  types: [no_default_sum]
+  what:
+    kk: Сома басқа жауаптардан, мысалы сметадан есептеледі, бірақ олардағы сомалар нөлге тең немесе қате толтырылған
+    ru: Сумма считается по другим ответам, например по смете, но суммы в них равны нулю или заполнены неверно
+    en: The sum follows from other answers, such as the budget, but their sums are zero or not filled in correctly
+  how:
+    kk: Сол жауаптарды түзетіңіз.
+    ru: Исправьте эти ответы.
+    en: Correct those answers.
 at-least:
   types: [greater_than_equal]
   what:

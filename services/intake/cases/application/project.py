@@ -3,12 +3,14 @@
 The code calls these answers the "project".
 """
 
+import re
 from collections.abc import Iterator, Mapping
 from datetime import datetime
 from typing import Any
 
 from jsonschema import Draft202012Validator
 
+from services.intake.cases.application.default_sum import has_default_sum
 from services.intake.cases.application.refusals import InvalidApplicationFormAnswers, InvalidLifeEventDate
 from services.intake.cases.application.registration import COMMON_APPLICATION_FORM_FIELDS, StoredFormAnswers
 from services.intake.cases.application.typed_answers import ApplicantAnswers
@@ -22,6 +24,8 @@ from shared.texts.languages import Language
 
 COMMON_APPLICATION_FORM_SCHEMA = {"properties": {"amount": {"pattern": r"^[0-9]{1,18}(\.[0-9]{1,2})?$"}}}
 """A schema that applies in addition to every procedure's form: `amount` must be a sum in tenge."""
+SUM_POINTER = "/project/amount"
+ZERO_OR_NEGATIVE_SUM_PATTERN = re.compile(r"[-−][0-9 .,]+|0[0 .,]*")
 
 
 def build_stored_form_answers(answers: Mapping[str, str]) -> StoredFormAnswers:
@@ -46,10 +50,25 @@ def build_answers_to_store(answers: ApplicantAnswers, language: Language) -> Sto
 
 def check_applicant_answers(answers: ApplicantAnswers) -> Iterator[Refused]:
     """Yield the mistakes in the plain and the typed answers. Raise AnswersTooLarge."""
-    yield from check_form_answers(answers.edition.procedure, answers.plain)
+    for refusal in check_form_answers(answers.edition.procedure, answers.plain):
+        yield _name_cause_of_wrong_sum(refusal, answers)
     if answers.typed.faults:
         yield AnswersNotValid.from_faults("/project", answers.typed.faults)
     require_answers_fit_event(answers.typed.answers)
+
+
+def _name_cause_of_wrong_sum(
+    refusal: InvalidApplicationFormAnswers, answers: ApplicantAnswers
+) -> InvalidApplicationFormAnswers:
+    """The form's schema would call a zero badly written, and an empty sum required even if it has a default."""
+    others = [violation for violation in refusal.schema_violations if violation[0] != SUM_POINTER]
+    amount = answers.plain.get("amount", "")
+    has_other_cause = ZERO_OR_NEGATIVE_SUM_PATTERN.fullmatch(amount) if amount else has_default_sum(answers.edition)
+    if not has_other_cause or len(others) == len(refusal.schema_violations):
+        return refusal
+    named = InvalidApplicationFormAnswers(others)
+    named.field_faults = [(SUM_POINTER, "sum_not_positive" if amount else "no_default_sum", {})]
+    return named
 
 
 def check_form_answers(procedure: Procedure, answers: Mapping[str, str]) -> Iterator[InvalidApplicationFormAnswers]:
