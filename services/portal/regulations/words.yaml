@@ -444,6 +444,12 @@ value-contacts-how:
   kk: Өтініш берушілер телефонды, қабылдау уақытын және жоғарыдағы мекенжайды көреді. Оларды кейін мекеменің байланыс деректерінде өзгертуге болады.
   ru: Заявители увидят телефон, часы приёма и указанный выше адрес. Позже их можно изменить в контактах учреждения.
   en: Applicants will see the telephone, the opening hours and the address above. You can change them later in the office's contacts.
+value-contacts-telephone:
+  kk: Телефонды қала кодымен бірге жазыңыз, мысалы +7 725 464 12 34.
+  ru: Напишите телефон с кодом города, например +7 725 464 12 34.
+  en: Write the telephone with its area code, such as +7 725 464 12 34.
+value-contacts-hours: {kk: "Қабылдау уақытын да көрсетіңіз.", ru: "Укажите и часы приёма.", en: "Enter the opening hours too."}
+value-contacts-address: {kk: "Мекенжайды да көрсетіңіз.", ru: "Укажите и адрес.", en: "Enter the address too."}
 value-account: {kk: "Банк және шот", ru: "Банк и счёт", en: "Bank and account"}
 value-was: {kk: "Бұрын: {0}", ru: "Было: {0}", en: "Before: {0}"}
 value-added: {kk: "Жаңадан қосылды", ru: "Добавлено вами", en: "Added by you"}

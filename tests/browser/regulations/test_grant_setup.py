@@ -66,7 +66,9 @@ async def test_department_adapts_the_template_without_yaml(
     typed = {f"innovation/{name}": text for name, text in OWN_VALUES.items()}
     await page.submit(typed | {f"{added}title.ru": "Число гостей", f"{added}most": "5", "compared": "yes"}, status=422)
     assert "критериям комиссии: 35" in page.read("[id='innovation/pass_mark'] .why")  # 20 + 10 + 5
-    await page.submit({"innovation/pass_mark/value": "17,5"})
+    await page.submit({"innovation/pass_mark/value": "17,5", "_contacts/telephone": "спросите"}, status=422)
+    assert re.search("телефон с кодом города.*часы приёма", page.read("[id='innovation/requisites/provider'] .why"))
+    await page.submit({"_contacts/telephone": ""})
     assert "Прежнее название осталось на языке: English" in page.read("#changes")
     await page.submit({"innovation/title/name.en": ""})
     await layout.assert_fits_and_is_accessible(page)

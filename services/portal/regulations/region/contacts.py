@@ -1,5 +1,6 @@
 """The pages on which a head or the operator enters an office's address, hours and telephone."""
 
+import re
 from collections.abc import Collection, Mapping
 from typing import Final
 
@@ -11,6 +12,7 @@ from services.portal.form_types import SubmittedForm
 from services.portal.session import render_login
 from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, describe_change, find_changed_texts, merge_texts
 from services.portal.visit import GET_AND_POST, LANGUAGE_NAMES, PageRoute, PortalRequestContext
+from shared.identity.contact import PHONE_PATTERN, has_valid_phone_length, normalize_phone
 from shared.texts.languages import LANGUAGES
 from shared.texts.phones import format_phone
 
@@ -57,6 +59,19 @@ async def lacks_contacts(visit: PortalRequestContext, titles: Collection[str]) -
     """Find the office by its title, because a new act's provider has no code until the act is published."""
     offices = await visit.api.read("/api/intake/v1/offices")
     return not any(office["title"] in titles and office["address"] for office in offices)
+
+
+def describe_faults_in_contacts(visit: PortalRequestContext, contacts: Mapping[str, str]) -> str:
+    """The API cannot check a new act's contacts, because their office does not exist until the act is published."""
+    if not contacts:
+        return ""
+    phone = str(normalize_phone(contacts.get("telephone", "")))
+    is_valid_by_message = {
+        "value-contacts-telephone": re.fullmatch(PHONE_PATTERN, phone) and has_valid_phone_length(phone),
+        "value-contacts-hours": contacts.get("hours.ru"),
+        "value-contacts-address": contacts.get("address.ru"),
+    }
+    return " ".join(visit.translate(message) for message, is_valid in is_valid_by_message.items() if not is_valid)
 
 
 async def save_contacts_of_new_act(

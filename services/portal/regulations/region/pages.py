@@ -26,7 +26,11 @@ from services.portal.command_sending import command_form_page
 from services.portal.form_types import FormValues, SubmittedForm
 from services.portal.forms import build_form_fields, build_request_body
 from services.portal.regulations.region import contract, value_form
-from services.portal.regulations.region.contacts import lacks_contacts, save_contacts_of_new_act
+from services.portal.regulations.region.contacts import (
+    describe_faults_in_contacts,
+    lacks_contacts,
+    save_contacts_of_new_act,
+)
 from services.portal.regulations.region.stale_values import list_shown_values, merge_present_values
 from services.portal.regulations.region.value_form import Inputs, select_inputs_by_name_prefix
 from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM
@@ -165,7 +169,9 @@ async def _handle_regional_values_form(visit: PortalRequestContext, submitted: S
     subject, typed = _read_regional_values_form(visit, submitted)
     if "first-page" in typed and "first_page" in subject:
         return await _render_form_to_copy_act_for_region(visit, subject, typed)
-    if "publish" not in typed or subject.get("checked") != _compute_values_digest(subject, typed):
+    contacts = _read_contacts(subject, typed)
+    is_checked = subject.get("checked") == _compute_values_digest(subject, typed)
+    if "publish" not in typed or not is_checked or describe_faults_in_contacts(visit, contacts):
         return await _render_regional_values_page(visit, subject, typed)
     try:
         result = await _publish_regional_values(visit, subject, typed)
@@ -175,7 +181,7 @@ async def _handle_regional_values_form(visit: PortalRequestContext, submitted: S
         return await _render_regional_values_page(visit, subject, typed, problem)
     message = visit.translate("act-introduced" if "takeover" in subject else "values-amended")
     act = result["id"].partition("/")[0]
-    if contacts := _read_contacts(subject, typed):
+    if contacts:
         try:
             if refused := await save_contacts_of_new_act(visit, act, contacts, f"{subject['key']}:contacts"):
                 return refused
@@ -241,6 +247,8 @@ async def _render_regional_values_page(
     forms = [await _check_regional_values_form(visit, subject, code, stored[code], typed) for code in subject["codes"]]
     if "takeover" not in subject and not forms[0].before["amendable"]:
         return visit.redirect(f"/acts/{subject['act']}")
+    if faults := describe_faults_in_contacts(visit, _read_contacts(subject, typed)):
+        forms[0].errors.setdefault("requisites/provider", faults)
     is_wrong = any(form.errors for form in forms)
     is_complete = EXPAND_BUTTON_NAME not in typed and all(
         select_inputs_by_name_prefix(typed, code) for code in subject["codes"]
