@@ -298,7 +298,7 @@ def _build_success_message(sent: SentCommand, result: CommandResult) -> str:
     For an uploaded table, it says how many organisations were imported.
     """
     visit, offer = sent.visit, sent.offer
-    if SEND_TOO_BUTTON_NAME in sent.submitted:
+    if offer.get("followed_by") and SEND_TOO_BUTTON_NAME in sent.submitted:
         return visit.translate("admitted-and-sent")
     if "conclusion_href" in offer:
         return visit.translate("sole-opinion-done")
