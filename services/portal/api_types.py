@@ -2977,6 +2977,7 @@ class ApplicationReceiptResponse(TypedDict):
     registered_at: str
     registered_by: str | None
     documents: list[ContractsContractsDocument]
+    requested_sum: str | None
     register_by: DeadlineWithExplanation | None
     total: DeadlineWithExplanation | None
     code: str | None

@@ -229,7 +229,7 @@ class AnyRegistered(CaseFact, SensitiveModel):
     - `periods_from_real_day`: whether the applicant's periods run from the real day of their event, even a day off. If
       not, they run from the next working day, as they did when the case was registered.
     - `receipt_form`: the receipt is rendered anew each time, so it keeps the form of its registration. Form 2 translates
-      the paragraphs, and says of a successor that it was registered again.
+      the paragraphs, and says of a successor that it was registered again. Form 3 adds the requested sum.
     - `skipped_steps`: the steps whose `when` was false for the applicant's answers. It is never worked out again.
 
     A successor is the case in which a cancelled decision is made again. Its `receipt` is the time of the cancellation,

@@ -13,6 +13,7 @@
 #values(width: 46mm,
   (both([Мемлекеттік қызмет], [Государственная услуга]), pair(said.service)),
   (both([Өтініш беруші], [Заявитель]), [#said.applicant.name, #said.applicant.number.kk]),
+  ..if "requested" in said { ((both([Сұралатын сома], [Запрашиваемая сумма]), pair(said.requested)),) },
   ..if anew != none {(
     (both([Өтініш берілді], [Заявление подано]), pair(anew.applied)),
     (both([Бұрынғы іс], [Прежнее дело]), [№ #anew.earlier]),

@@ -113,6 +113,10 @@ async def open_call(department: Department, first: Project) -> None:
     await log_in_first_time(department, "clerk", *credentials.pop("clerk"))
     await register(department, first)
     assert len(department.forms) == 12, department.forms
+    requested = f"{first.amount:,}".replace(",", " ")
+    assert f"Requested {requested} ₸" in first.receipt.read("main dl")
+    receipt = extract_pdf_text(await first.receipt.download("a[href*=paper]"))
+    assert re.search(f"Запрашиваемая сумма.*{requested}", " ".join(receipt.split()))
     for user, (number, code) in credentials.items():
         await log_in_first_time(department, user, number, code)
     page = await department.open("head", "/budgets/abai/set-budget?item=2026")
@@ -183,7 +187,7 @@ async def examine(department: Department, projects: list[Project]) -> None:
     await (await department.open("executor", f"/selection/admit?all={rest}")).submit(button="Admit and send")
     assert "announce" not in (await department.open("institute")).read("#queue")
     page = await department.open("institute", f"/selection/name-experts?all={ids}")
-    await page.submit({"experts": list_values(page, "experts")})
+    await page.submit()  # The sole expert is ticked.
     for project in projects:
         page = await department.open("expert", f"/cases/{project.id}/opine")
         findings = {one.get("name"): "7" for one in page.select("main [required]")}

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any
 
 from services.intake.cases.application.domain import SignedApplication
-from services.intake.cases.application.receipt import OneTimeCodeOnReceipt
+from services.intake.cases.application.receipt import OneTimeCodeOnReceipt, get_registered_sum
 from services.intake.cases.application.registration import APPLICATION_FORM_DOCUMENT_CODE, StoredFormAnswers
 from services.intake.cases.application.submission import PAPER_CHANNEL, PORTAL_CHANNEL
 from shared.case.case import Case
@@ -56,6 +56,8 @@ def build_receipt(case: Case, clerk: str | None, code: OneTimeCodeOnReceipt | No
         if at_the_counter
         else None,
     }
+    if registered.receipt_form > 2 and (requested := get_registered_sum(case)):
+        values["requested"] = format_amount_in_words(requested)
     issued_at = registered.happened_at
     if takeover := registered.takeover:  # No clerk received any documents here.
         record, issued_at = registered.old_record, takeover.at

@@ -164,7 +164,7 @@ def build_application_registered_event(registration: StoredApplicationRegistrati
             "total_due": total and total.at,
             "total_because": encode_deadline_reasons(total) if total else (),
             "periods_from_real_day": True,
-            "receipt_form": 2,
+            "receipt_form": 3,
         }
     )
 

@@ -5,6 +5,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
+from services.intake.cases.application.registration import StoredFormAnswers
 from services.intake.cases.application.schemas import DeadlineWithExplanation, render_deadline_explanation
 from shared.case.answers import is_past_last_decision
 from shared.case.birth_dates import build_birth_date_warning
@@ -50,6 +51,7 @@ class ApplicationReceiptResponse(BaseModel):
     registered_at: AwareDatetime
     registered_by: UUID | None = Field(description="The account of the clerk")
     documents: tuple[Document, ...]
+    requested_sum: str | None = Field(None, description="In tenge, as it was registered", examples=["3000000.00"])
     register_by: DeadlineWithExplanation | None
     total: DeadlineWithExplanation | None
     code: str | None = Field(description="One-time cabinet code; null if none is needed", examples=["7K3QD-M0XRT-9AB"])
@@ -80,6 +82,7 @@ def build_receipt_response(
         registered_at=registered.happened_at,
         registered_by=clerk,
         documents=registered.documents,
+        requested_sum=get_registered_sum(case),
         register_by=_build_step_deadline(case, registered.step, language) if registered.step else None,
         total=_build_deadline_of_whole_service(case, language) if registered.total_due else None,
         code=code and code.code,
@@ -88,6 +91,11 @@ def build_receipt_response(
         warning=_get_iin_or_bin_warning(case, language) or build_birth_date_warning(case, language),
         grounds={} if is_past_last_decision(case) else describe_holding_grounds(calculator, language),
     )
+
+
+def get_registered_sum(case: Case) -> str | None:
+    """Return the requested sum without later corrections, which a receipt does not show."""
+    return None if case.is_erased else StoredFormAnswers.model_validate(case.registered.project).amount
 
 
 def _get_iin_or_bin_warning(case: Case, language: Language) -> str | None:
