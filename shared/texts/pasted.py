@@ -42,3 +42,11 @@ def _to_ascii_digit_or_sign(character: str) -> str:
     if unicodedata.category(character) == "Pd":
         return "-"
     return _ASCII_SIGN_BY_LOOKALIKE.get(character) or str(unicodedata.decimal(character, character))
+
+
+def trim_invisible_characters_at_ends(value: object) -> object:
+    """Strip whitespace, control characters and zero-width characters from both ends of a string."""
+    if not isinstance(value, str):
+        return value
+    is_visible = [unicodedata.category(letter) not in ("Cc", "Cf", "Zs", "Zl", "Zp") for letter in value]
+    return value[is_visible.index(True) : len(is_visible) - is_visible[::-1].index(True)] if any(is_visible) else ""

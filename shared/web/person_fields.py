@@ -4,8 +4,8 @@ from typing import Annotated
 
 from pydantic import AfterValidator, BeforeValidator, Field
 
-from shared.identity.contact import trim_invisible_characters_at_ends
 from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
+from shared.texts.pasted import trim_invisible_characters_at_ends
 from shared.web.commands import STORABLE_TEXT_PATTERN
 
 IinOrBin = Annotated[

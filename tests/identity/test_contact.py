@@ -2,7 +2,7 @@
 
 import pytest
 
-from shared.identity.contact import normalize_phone
+from shared.texts.phones import normalize_phone
 
 NORMALIZED_PHONE = "+77010000001"
 

@@ -85,10 +85,9 @@ class TestApplicantEmail:
         monkeypatch.setenv("ADDRESS", "https://grants.example.kz")
         await story.refuse()
         await run_mail_round(harness, smtp)
-        assert (
-            "\nмотивированный отказ: https://grants.example.kz/papers#7K3Q-DM0X-RT9AB\n"
-            in smtp.accepted[0].get_content()
-        )
+        receipt, refusal = (mail.get_content() for mail in smtp.accepted)
+        assert "\nмотивированный отказ: https://grants.example.kz/papers#7K3Q-DM0X-RT9AB\n" in refusal
+        assert "/papers#" not in receipt
 
     async def test_delivered_email_is_not_sent_again(
         self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer

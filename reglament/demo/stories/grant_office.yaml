@@ -11,7 +11,7 @@ opinions:
     - kk: Шешім өңір үшін жаңа, тәжірибелік үлгі сыналған. Өзін-өзі ақтау мерзімі қормен есептелген.
       ru: Решение новое для региона, опытный образец испытан. Срок окупаемости рассчитан с запасом.
       en: The solution is new to the region, and a prototype was tested. The payback period leaves a margin.
-    - kk: Команданың өндірістік тәжірибесі бар. Негізгі тәуекел – жабдықты жеткізу мерзімі.
+    - kk: Ұжымның өндірістік тәжірибесі бар. Негізгі тәуекел – жабдықты жеткізу мерзімі.
       ru: У команды есть производственный опыт. Главный риск – срок поставки оборудования.
       en: The team has experience in production. The main risk is the equipment's delivery time.
   not-recommended:

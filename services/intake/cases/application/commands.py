@@ -24,16 +24,12 @@ from services.intake.identity.account.commands import Email
 from shared.case.entered_answers import AnswersByPath
 from shared.contracts.common import Digest
 from shared.contracts.schema_names import published_as
-from shared.identity.contact import (
-    PHONE_PATTERN,
-    has_valid_phone_length,
-    normalize_phone,
-    trim_invisible_characters_at_ends,
-)
 from shared.kernel.store.documents import MAX_FILES_PER_DOCUMENT, require_allowed_file_count
 from shared.procedure.format import MAX_CHECKLIST_QUESTIONS
 from shared.tables.placeholders import is_placeholder_for_no_value
 from shared.texts.languages import Language
+from shared.texts.pasted import trim_invisible_characters_at_ends
+from shared.texts.phones import PHONE_PATTERN, has_valid_phone_length, normalize_phone
 from shared.web.commands import (
     NORMALIZE_PASTED_TEXT,
     STORABLE_TEXT_PATTERN,

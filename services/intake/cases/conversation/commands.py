@@ -5,8 +5,8 @@ from typing import Annotated
 from pydantic import BeforeValidator, Field
 
 from services.intake.cases.application.commands import ProcedureDefinedCode, ScanDigest, SubmittedDocumentInput
-from shared.identity.contact import trim_invisible_characters_at_ends
 from shared.kernel.store.documents import MAX_FILES_PER_DOCUMENT
+from shared.texts.pasted import trim_invisible_characters_at_ends
 from shared.web.commands import STORABLE_TEXT_PATTERN, Command
 
 MAX_MESSAGE_CHARACTERS = 4000

@@ -4,7 +4,7 @@ from typing import Annotated
 
 from pydantic import BeforeValidator, Field
 
-from shared.identity.contact import trim_invisible_characters_at_ends
+from shared.texts.pasted import trim_invisible_characters_at_ends
 from shared.web.commands import Command, NonEmptyInputText
 
 MistakeReason = Annotated[

@@ -7,10 +7,9 @@ from pydantic import AfterValidator, BeforeValidator, Field
 
 from services.intake.identity.account.password_length import Password
 from shared.contracts.schema_names import published_as
-from shared.identity.contact import trim_invisible_characters_at_ends
 from shared.identity.roles import AccountRoleGrant
 from shared.texts.languages import Language
-from shared.texts.pasted import remove_separators_from_pasted_number
+from shared.texts.pasted import remove_separators_from_pasted_number, trim_invisible_characters_at_ends
 from shared.web.commands import NORMALIZE_PASTED_TEXT, Command, Signature
 from shared.web.person_fields import IinOrBin, NameText
 from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR

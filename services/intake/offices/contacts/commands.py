@@ -6,7 +6,7 @@ from pydantic import AfterValidator, BeforeValidator, Field, model_validator
 
 from services.intake.cases.application.commands import Phone
 from services.intake.offices.contacts.refusals import TextInOneLanguageRequired
-from shared.identity.contact import trim_invisible_characters_at_ends
+from shared.texts.pasted import trim_invisible_characters_at_ends
 from shared.web.commands import STORABLE_TEXT_PATTERN, Command
 from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 

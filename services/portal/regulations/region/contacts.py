@@ -12,9 +12,8 @@ from services.portal.form_types import SubmittedForm
 from services.portal.session import render_login
 from services.portal.stale_forms import HTTP_STATUS_OF_STALE_FORM, describe_change, find_changed_texts, merge_texts
 from services.portal.visit import GET_AND_POST, LANGUAGE_NAMES, PageRoute, PortalRequestContext
-from shared.identity.contact import PHONE_PATTERN, has_valid_phone_length, normalize_phone
 from shared.texts.languages import LANGUAGES
-from shared.texts.phones import format_phone
+from shared.texts.phones import PHONE_PATTERN, format_phone, has_valid_phone_length, normalize_phone
 
 TEXT_FIELDS: Final = ("address", "hours", "head_post")
 ELIGIBILITY_INPUT_NAME_PREFIX = "eligibility."

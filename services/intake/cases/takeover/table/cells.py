@@ -8,12 +8,12 @@ from typing import NamedTuple
 
 from services.intake.cases.takeover.table import refusals
 from services.intake.cases.takeover.table.vocabulary import load_vocabulary
-from shared.identity.contact import find_first_phone
 from shared.tables import people
 from shared.tables.cells import CellValue, drop_zero_decimals, parse_date_text, text
 from shared.tables.placeholders import is_placeholder_for_no_value
 from shared.tables.refusals import CellIsNotValidDate
 from shared.texts.pasted_numbers import find_unbroken_iins
+from shared.texts.phones import find_first_phone
 
 CASH = "cash"
 MAX_DATED_TEXT_LENGTH = 200
