@@ -293,6 +293,8 @@ class Scheduler:
             enter = {"applicant.number": choose(PEOPLE[: count + 1])} | choose_typed_answers(self.random, "project")
         elif kind != "list":
             enter |= {"applicant.kind": "legal-entity", "project.amount": choose(SUMS[2:])}
+            if kind == "innovation" and enter["project.amount"] == SUMS[-1]:
+                del enter["project.amount"]  # The budget's total is the same.
         name = ascii_uppercase[count]
         if kind not in ("list", "innovation") and self.takeovers.random() < TAKEOVER_CHANCE:
             row = choose_row(kind, enter["applicant.number"], self.takeovers)

@@ -114,7 +114,9 @@ async def test_head_learns_what_was_done_and_who_is_late(visitors: Visitors) -> 
 
     await page.follow("nav a", "Overview")
     await page.follow(text="Quarter")
-    assert [read_text(figure) for figure in page.select(".figures li")] == [
+    of_benefits = page.select("[data-benefits] .figures li")
+    assert read_text(of_benefits[0]) == "Current recipients 2"
+    assert [read_text(figure) for figure in page.select(".figures li") if figure not in of_benefits] == [
         "Received 8",
         "Granted 2 worth 81 262 ₸",
         "Refused 1 33% of decisions",

@@ -1,5 +1,5 @@
 # Of 600,000 tenge, 450,000 are spent as agreed. 30,000 come back during the hearing, so 120,000 are demanded.
-- {do: register, at: counter innovation, enter: {applicant.number: firm-1, applicant.kind: legal-entity}, name: A}
+- {do: register, at: counter innovation, enter: {applicant.number: firm-1, applicant.kind: legal-entity, project.amount: '600000'}, name: A}
 - {do: admit, at: intake A}
 - {do: send-materials, at: intake A}
 - {do: name-experts, by: institute, at: expertise A}

@@ -20,6 +20,7 @@ LIST_BENEFIT_MCI = 3
 """§7.12 of Sozak's rules. Every list is for New Year's Day of 2027."""
 LIST_YEAR = 2027
 CALL_TENGE = 1_800_000
+INNOVATION_CEILING = Decimal(5_000_000)
 RANKED_KINDS = ("competition", "innovation")
 CONTRACT_KINDS = (*RANKED_KINDS, "grant")
 COMMON_GROUNDS = ("death", "moved-away", "unreliable-data")
@@ -53,6 +54,12 @@ def get_quarter(day: date) -> date:
 def list_months(benefit: str, first: date, year: int) -> list[date]:
     count = (year - first.year) * 12 + 13 - first.month if benefit == "taught-at-home" else 4
     return [add_months(first, number) for number in range(count)]
+
+
+def calculate_requested_sum(answers: dict[str, str]) -> Decimal:
+    """An innovation project that names no sum asks for the grant's part of its budget, up to the ceiling."""
+    from_grant = sum((Decimal(value) for path, value in answers.items() if path.endswith(".from_grant")), ZERO)
+    return Decimal(answers.get("amount") or min(from_grant, INNOVATION_CEILING))
 
 
 def calculate_misused_sum(granted: Decimal, report: dict[str, str]) -> Decimal:

@@ -51,7 +51,7 @@ class Application:
 
     @property
     def proposed_sum(self) -> Decimal:
-        return Decimal(self.proposal.get("sum") or self.ranked_sum or self.family.answers["amount"])
+        return Decimal(self.proposal.get("sum") or self.ranked_sum or law.calculate_requested_sum(self.family.answers))
 
 
 def name_chain(case: str) -> str:
