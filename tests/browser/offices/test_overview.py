@@ -126,7 +126,7 @@ async def test_head_learns_what_was_done_and_who_is_late(visitors: Visitors) -> 
     ]
     total = next(row for row in read_rows(await page.download(text="for Excel")) if row[0] == "Total")
     assert total == ("Total", 8, 4, 2, 1, 1, 3, 1, 8, 0, 0, 0, 81_262, 19_820, 0, 0)  # all on paper, none heard or anew
-    await page.follow(".figures a")
+    await page.follow(".figures a", "Received")
     assert sum(row[10] or 0 for row in read_rows(await page.download("a[href*=.xlsx]"))[1:]) == 81_262
 
 
