@@ -1,12 +1,14 @@
 """A unit of work reads, decides and then writes everything atomically at the versions that it read."""
 
 import json
+from contextlib import nullcontext
 from uuid import UUID
 
 import pytest
 
 from shared.contracts.common import PublicFact
-from shared.kernel.commands.unit_of_work import ExistingEventsNotReadBeforeWrite
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, ExistingEventsNotReadBeforeWrite
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import Conflict, EventStore
 from shared.kernel.store.prefetch import MAX_ENTRIES_PER_PREFETCH_HINT, PrefetchHint
 from shared.kernel.store.size_limit import MAX_EVENT_BYTES
@@ -18,12 +20,13 @@ from tests.kernel.samples import (
     LoanOpened,
     append_rows,
     begin_loan_work,
+    build_loan_service,
     build_row,
     open_loan,
     read_all_events,
     renew_loan,
 )
-from tests.support.stores import MARCH_2019
+from tests.support.stores import MARCH_2019, FixedClock
 
 
 async def commit_new_loan(store: EventStore, vault: KeyVault, title: str = "abai") -> None:
@@ -185,3 +188,22 @@ class TestPrefetch:
             await work.load_stream_version_before_append(str(n))
         await work.commit()
         assert store.prefetch_hints.get_prefetch_hint("loan:abai") == PrefetchHint()
+
+
+@pytest.mark.parametrize("is_overtaken", [True, False])
+async def test_command_that_fails_on_a_part_of_a_subject_is_retried_only_if_that_part_is_outdated(
+    store, vault, is_overtaken
+):
+    node, attempts = ServiceNode(build_loan_service(), store, vault, FixedClock()), []
+    await node.execute_command(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
+
+    async def fail_at_first(work):
+        await work.adopt_events({"abai": await store.read_stream("archive:abai")})
+        attempts.append(work)
+        if len(attempts) == 1 and is_overtaken:
+            await node.execute_command(lambda other: renew_loan(other, "abai"), SYSTEM_ACTOR)
+        assert len(attempts) > 1, "the part lacks an event"
+        return ""
+
+    with nullcontext() if is_overtaken else pytest.raises(AssertionError, match="the part lacks"):
+        await node.execute_command(fail_at_first, SYSTEM_ACTOR)

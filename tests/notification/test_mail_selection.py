@@ -29,7 +29,7 @@ async def test_invitation_to_sign_follows_the_decision_once_for_all_drafts(harne
     await story.draw_contract()
     await story.draw_contract()
     prescribed = "Заявление допущено к рассмотрению"  # by paragraph 7.2 of the act
-    assert sorted(await list_new_subjects()) == [prescribed, "Заявление зарегистрировано"]
+    assert await list_new_subjects() == ["Заявление зарегистрировано", prescribed]
     async with connect(main.create_notification_app, harness, uuid4(), Role.CHANCELLERY) as clerk:
         notices = f"/api/notification/v1/applications/{story.subject}/notices"
         (await clerk.post(notices, json={"channel": "paper"})).raise_for_status()

@@ -1,14 +1,13 @@
 """Sends pending e-mails and records each outcome."""
 
-import asyncio
 from collections.abc import AsyncIterator, Sequence
-from datetime import UTC, datetime
+from datetime import datetime
 from email.message import EmailMessage
 from functools import partial
 from uuid import UUID
 
 from services.notification.mail.domain import EmailDelivery
-from services.notification.mail.loop import POLL_SECONDS, PendingMessageSender, run_delivery_loop
+from services.notification.mail.loop import POLL_SECONDS, AttemptOutcome, PendingMessageSender, run_delivery_loop
 from services.notification.mail.metrics import CHANNEL_COUNTERS, MAIL_COUNTERS_BY_OUTCOME
 from services.notification.mail.pending import PendingMail, PendingMailIteratorFactory
 from services.notification.mail.rules import MailRetrySettings, load_mail_retry_settings
@@ -54,24 +53,20 @@ class PendingEmailSender(PendingMessageSender[MailSettings, PendingMail]):
         return load_mail_retry_settings()
 
     async def try_sending_all(self, messages: AsyncIterator[PendingMail]) -> int:
-        """Attempt every due e-mail, and return the number of attempts. A failed message does not block others."""
-        attempts = 0
-        batch: list[PendingMail] = []
-        async for pending in messages:
-            if not self.is_postponed(pending):
-                batch.append(pending)
-            if len(batch) == MAX_CONCURRENT_SENDS:
-                attempts += await self.try_sending_batch(batch)
-                batch = []
-        return attempts + await self.try_sending_batch(batch)
+        """Attempt every due e-mail, and return the number of attempts. A failed message does not block others.
 
-    async def try_sending_batch(self, batch: list[PendingMail]) -> int:
-        """Try to send these e-mails concurrently and return the number of attempts. Raise MailServerUnavailable."""
-        outcomes = await asyncio.gather(*map(self.try_sending_if_due, batch), return_exceptions=True)
-        for outcome in outcomes:
-            if isinstance(outcome, BaseException):
-                raise outcome
-        return sum(outcome is True for outcome in outcomes)
+        A batch has one e-mail for each recipient and subject, so that those about one case arrive in order.
+        """
+        attempts = 0
+        batch: dict[tuple[str, UUID | None], PendingMail] = {}
+        async for pending in messages:
+            if self.is_postponed(pending):
+                continue
+            if len(batch) == MAX_CONCURRENT_SENDS or (pending.subject, pending.member) in batch:
+                attempts += await self.try_sending_batch(list(batch.values()))
+                batch = {}
+            batch[pending.subject, pending.member] = pending
+        return attempts + await self.try_sending_batch(list(batch.values()))
 
     def _create_delivery(self, pending: PendingMail) -> EmailDelivery:
         return EmailDelivery(pending.message_id, UUID(pending.subject), pending.member, self.now, pending.sending)
@@ -80,26 +75,34 @@ class PendingEmailSender(PendingMessageSender[MailSettings, PendingMail]):
         mail = await pending.compose(work, self.settings)
         server = await SmtpConnection.connect(self.settings) if mail else None
         try:
-            should_send = await self._record_attempt(work, pending, delivery)
-            outcome = await self._send_email(pending, mail, server) if should_send else "given-up"
-            MAIL_COUNTERS_BY_OUTCOME[outcome].inc()
+            if should_send := await self._record_attempt(work, pending, delivery):
+                await self._send_email(pending, mail, server)
+            else:
+                MAIL_COUNTERS_BY_OUTCOME["given-up"].inc()
             return should_send
         finally:
             if server:
                 await server.close()
 
-    async def _send_email(self, pending: PendingMail, mail: EmailMessage | None, server: SmtpConnection | None) -> str:
-        """Send the e-mail, and record and return the outcome.
+    async def _send_email(self, pending: PendingMail, mail: EmailMessage | None, server: SmtpConnection | None) -> None:
+        """A missing address is a permanent failure for an applicant, because it means that their data was erased.
 
-        A missing address is a permanent failure for an applicant, because it means that the applicant's data was
-        erased. For a commission member the e-mail is retried, because the member may still provide an address.
+        For a commission member the e-mail is retried, because the member may still provide an address.
         """
         if mail is None or server is None:
-            return await self._record_failure(pending, NO_ADDRESS_FAILURE_REASON, permanent=pending.member is None)
+            self._queue_failure(pending, NO_ADDRESS_FAILURE_REASON, permanent=pending.member is None)
+            return
         try:
             await server.send_email(mail)
         except EmailSendFailed as failure:
             CHANNEL_COUNTERS["email", "refused"].inc()
-            return await self._record_failure(pending, failure.reason, permanent=failure.permanent)
-        CHANNEL_COUNTERS["email", "delivered"].inc()
-        return await self._record_outcome(pending, lambda delivery: delivery.mark_delivered(datetime.now(UTC)))
+            self._queue_failure(pending, failure.reason, permanent=failure.permanent)
+        else:
+            CHANNEL_COUNTERS["email", "delivered"].inc()
+            self._queue_outcome(pending, EmailDelivery.mark_delivered)
+
+    async def _commit_outcomes(self, outcomes: Sequence[AttemptOutcome]) -> list[EmailDelivery]:
+        deliveries = await super()._commit_outcomes(outcomes)
+        for delivery in deliveries:
+            MAIL_COUNTERS_BY_OUTCOME[delivery.outcome].inc()
+        return deliveries

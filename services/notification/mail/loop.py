@@ -2,10 +2,11 @@
 
 import asyncio
 from abc import ABC, abstractmethod
-from collections.abc import Awaitable, Callable
-from dataclasses import dataclass
+from collections.abc import Awaitable, Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from typing import ClassVar, Generic, TypeVar
+from typing import ClassVar, Generic, NamedTuple, TypeVar
 from uuid import UUID
 
 from opentelemetry.trace import get_current_span
@@ -22,7 +23,7 @@ from shared.kernel.store.event_store import Conflict
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing
 from shared.telemetry.log import log_failure
 from shared.telemetry.spans import mark_span_failed, start_span
-from shared.telemetry.tracing import continue_trace
+from shared.telemetry.tracing import continue_trace, current_traceparent
 
 POLL_SECONDS = 1.0
 MAX_BACKOFF_SECONDS = 60.0
@@ -55,6 +56,15 @@ async def run_delivery_loop(
         await asyncio.sleep(pause)
 
 
+class AttemptOutcome(NamedTuple):
+    """`record` writes it to the message's delivery. `traceparent` names the attempt's span."""
+
+    pending: PendingMessage
+    record: Callable[[EmailDelivery, datetime], None]
+    at: datetime
+    traceparent: str | None
+
+
 @dataclass(frozen=True)
 class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
     """Sends a channel's messages that are due at `now`. `not_before` remembers until when each can be skipped."""
@@ -66,6 +76,7 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
     settings: SettingsT
     now: datetime
     not_before: dict[UUID, datetime]
+    _outcomes: list[AttemptOutcome] = field(default_factory=list)
 
     @property
     @abstractmethod
@@ -76,15 +87,29 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
 
     @abstractmethod
     async def _try_sending(self, work: UnitOfWork, pending: PendingT, delivery: EmailDelivery | None) -> bool:
-        """Record an attempt, send the message and record the outcome. Return True if an attempt was made."""
+        """Record an attempt, send the message and queue the outcome. Return True if an attempt was made."""
 
     def is_postponed(self, pending: PendingT) -> bool:
         return self.not_before.get(pending.message_id, self.now) > self.now
 
-    async def try_sending_if_due(self, pending: PendingT) -> bool:
-        """Return True if an attempt was made. Raise MailServerUnavailable."""
+    async def try_sending_batch(self, batch: Sequence[PendingT]) -> int:
+        """Attempt these messages concurrently, and return the number of attempts. Raise MailServerUnavailable.
+
+        Their outcomes are committed together, because each commit wakes the readers of every service.
+        """
+        results = await asyncio.gather(*map(self._try_sending_if_due, batch), return_exceptions=True)
+        if outcomes := self._outcomes.copy():
+            self._outcomes.clear()
+            with self._postpone_on_error(*(outcome.pending for outcome in outcomes)):
+                await self._commit_outcomes(outcomes)
+        for result in results:
+            if isinstance(result, BaseException):
+                raise result
+        return sum(result is True for result in results)
+
+    async def _try_sending_if_due(self, pending: PendingT) -> bool:
         work = await self.node.begin_unit_of_work()
-        try:
+        with self._postpone_on_error(pending):
             delivery = await work.find_aggregate(EmailDelivery, self._get_delivery_id(pending))
             if delivery and not delivery.is_next_attempt_due(self.now, self.rules):
                 self._postpone(pending, delivery.next_attempt_at(self.rules))
@@ -92,21 +117,28 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
             self.not_before.pop(pending.message_id, None)
             traceparent = await work.store.pool.fetchval(TRACEPARENT_SQL, pending.subject, pending.message_id)
             with continue_trace(traceparent), start_span(self.span_name, subjects=[pending.subject]):
-                await work.load_stream_head(pending.subject)
+                if delivery:  # It may be given up now, which is published.
+                    await work.load_stream_heads([pending.subject])
                 return await self._try_sending(work, pending, delivery)
+        return False
+
+    @contextmanager
+    def _postpone_on_error(self, *messages: PendingMessage) -> Iterator[None]:
+        try:
+            yield
         except MailServerUnavailable:
             raise
         except (*TRANSIENT_ERRORS, Conflict, EventDependencyMissing, UnknownApplication):
-            return False  # A concurrent worker, a transient error or a missing event: try again in the next round.
+            pass  # A concurrent worker, a transient error or a missing event: try again in the next round.
         except Exception as error:
-            log_failure("mailing-failed", error, subject=pending.subject, channel=self.channel)
-            self._postpone(pending, self.now)
-            return False
+            for pending in messages:
+                log_failure("mailing-failed", error, subject=pending.subject, channel=self.channel)
+                self._postpone(pending, self.now)
 
-    def _get_delivery_id(self, pending: PendingT) -> str:
+    def _get_delivery_id(self, pending: PendingMessage) -> str:
         return EmailDelivery.create_id(pending.message_id, self.channel)
 
-    def _postpone(self, pending: PendingT, until: datetime) -> None:
+    def _postpone(self, pending: PendingMessage, until: datetime) -> None:
         self.not_before[pending.message_id] = max(until, self.now + RECHECK_DELAY)
 
     async def _record_attempt(self, work: UnitOfWork, pending: PendingT, delivery: EmailDelivery | None) -> bool:
@@ -116,18 +148,29 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
         await work.commit()
         return should_send
 
-    async def _record_failure(self, pending: PendingT, reason: str, *, permanent: bool) -> str:
+    def _queue_failure(self, pending: PendingT, reason: str, *, permanent: bool) -> None:
         mark_span_failed(get_current_span(), "DeliveryFailed")
-        return await self._record_outcome(
-            pending, lambda d: d.record_failed_attempt(reason, datetime.now(UTC), self.rules, permanent=permanent)
+        self._queue_outcome(
+            pending, lambda delivery, at: delivery.record_failed_attempt(reason, at, self.rules, permanent=permanent)
         )
 
-    async def _record_outcome(self, pending: PendingT, apply_outcome: Callable[[EmailDelivery], None]) -> str:
-        async def save_delivery_outcome(work: UnitOfWork) -> str:
-            await work.load_stream_head(pending.subject)
-            delivery = await work.load_aggregate(EmailDelivery, self._get_delivery_id(pending))
-            apply_outcome(delivery)
-            work.save_aggregate(delivery)
-            return delivery.outcome
+    def _queue_outcome(self, pending: PendingT, record: Callable[[EmailDelivery, datetime], None]) -> None:
+        self._outcomes.append(AttemptOutcome(pending, record, datetime.now(UTC), current_traceparent()))
 
-        return (await self.node.execute_command(save_delivery_outcome, SYSTEM_ACTOR)).result
+    async def _commit_outcomes(self, outcomes: Sequence[AttemptOutcome]) -> list[EmailDelivery]:
+        streams = [self._get_delivery_id(outcome.pending) for outcome in outcomes]
+        deliveries: list[EmailDelivery] = []
+
+        async def save_delivery_outcome(work: UnitOfWork) -> str:
+            await work.load_stream_heads(outcome.pending.subject for outcome in outcomes)
+            await work.prefetch_events((), streams)
+            deliveries[:] = [await work.load_aggregate(EmailDelivery, stream) for stream in streams]
+            for outcome, delivery in zip(outcomes, deliveries, strict=True):
+                outcome.record(delivery, outcome.at)
+                with continue_trace(outcome.traceparent):
+                    work.save_aggregate(delivery)
+            return ""
+
+        with continue_trace(outcomes[0].traceparent):
+            await self.node.execute_command(save_delivery_outcome, SYSTEM_ACTOR)
+        return deliveries

@@ -36,7 +36,7 @@ async def send_pending_sms(
     for pending in await fetch_pending_sms(node.store, now):
         sender = PendingSmsSender(node, settings, now + (datetime.now(UTC) - started_at), not_before)
         if not sender.is_postponed(pending):
-            attempts += await sender.try_sending_if_due(pending)
+            attempts += await sender.try_sending_batch([pending])
     return attempts
 
 
@@ -63,9 +63,9 @@ class PendingSmsSender(PendingMessageSender[SmsSettings, PendingMessage]):
         if not await self._record_attempt(work, pending, delivery):
             return False
         if phone is None:
-            await self._record_failure(pending, "no-mobile", permanent=True)
+            self._queue_failure(pending, "no-mobile", permanent=True)
         elif is_over_limit:
-            await self._record_refusal(pending, SmsSendFailed("daily-limit", "SMS_DAILY_LIMIT"))
+            self._queue_refusal(pending, SmsSendFailed("daily-limit", "SMS_DAILY_LIMIT"))
         else:
             await self._send_sms(pending, phone, text)
         return True
@@ -75,15 +75,15 @@ class PendingSmsSender(PendingMessageSender[SmsSettings, PendingMessage]):
         try:
             await send_sms(self.settings, phone, text, report_url, self.rules.compute_validity(self.now))
         except SmsSendFailed as failure:
-            await self._record_refusal(pending, failure)
+            self._queue_refusal(pending, failure)
         else:
             CHANNEL_COUNTERS["sms", "accepted"].inc()
-            await self._record_outcome(pending, lambda delivery: delivery.mark_accepted(datetime.now(UTC)))
+            self._queue_outcome(pending, EmailDelivery.mark_accepted)
 
-    async def _record_refusal(self, pending: PendingMessage, failure: SmsSendFailed) -> None:
+    def _queue_refusal(self, pending: PendingMessage, failure: SmsSendFailed) -> None:
         log("sms-failed", level=WARNING, subject=pending.subject, reason=failure.reason, detail=failure.detail)
         CHANNEL_COUNTERS["sms", "refused"].inc()
-        await self._record_failure(pending, failure.reason, permanent=not failure.can_retry)
+        self._queue_failure(pending, failure.reason, permanent=not failure.can_retry)
 
 
 async def _compose_if_current(work: UnitOfWork, case: Case, message_id: UUID) -> str | None:

@@ -20,7 +20,7 @@ async def iter_releasing_chunks(work: UnitOfWork, items: Sequence[ItemT]) -> Asy
     The work remains one commit with all its version checks. Keep only ids and values beyond a chunk. A later load
     returns a new object, which includes the queued events.
     """
-    work.gives_way = True
+    work.is_bulk = True
     for chunk in split_into_chunks(items):
         kept = work.list_loaded_names()
         yield chunk

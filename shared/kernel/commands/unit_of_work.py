@@ -26,11 +26,18 @@ from shared.kernel.commands.idempotency import IdempotencyKey, read_events_unles
 from shared.kernel.commands.snapshot import AggregateSnapshot
 from shared.kernel.commands.stored_snapshots import MIN_REPLAYED_EVENTS, NO_SNAPSHOTS, SealedSnapshot, SnapshotStore
 from shared.kernel.store import documents
-from shared.kernel.store.event_store import EventAppendBatch, EventRow, EventStore, IdempotencyRecord, NewEventRow
+from shared.kernel.store.event_store import (
+    Conflict,
+    EventAppendBatch,
+    EventRow,
+    EventStore,
+    IdempotencyRecord,
+    NewEventRow,
+)
 from shared.kernel.store.hash_chain import StreamHead, compute_event_hash, get_stream_head
 from shared.kernel.store.prefetch import PrefetchHint
 from shared.kernel.store.read_scope import ReadScope
-from shared.kernel.store.read_sql import READ_LAST_EVENT_SQL
+from shared.kernel.store.read_sql import READ_LAST_EVENTS_SQL
 from shared.kernel.store.security_log import LoginWay, SecurityEntry, SecurityEntryKind, build_security_entry
 from shared.kernel.store.size_limit import check_event_size
 from shared.kernel.store.stream_locks import StreamLock
@@ -106,8 +113,8 @@ class UnitOfWork:
     - `loaded_subjects`: objects built from integration events, such as cases, keyed by id.
     - `read_scope`: what this request's other reads and dry runs have loaded. With it, nothing can be committed.
     - `checks_before_release`: checks that need the loaded cases, and so cannot wait for the end of work in chunks.
-    - `gives_way`: let other requests run before each load, as long work must. A page needs dozens of turns of the event loop.
-      Only such work uses stored snapshots, because they cost a query.
+    - `is_bulk`: the work covers many cases. It lets other requests run before each load, because a page needs dozens of
+      turns of the event loop. Only such work uses stored snapshots, because they cost a query.
     """
 
     store: EventStore
@@ -123,8 +130,9 @@ class UnitOfWork:
     read_scope: ReadScope | None = None
     pending_rows: list[NewEventRow] = field(default_factory=list)
     checks_before_release: list[Callable[[], Awaitable[None]]] = field(default_factory=list)
-    gives_way: bool = False
+    is_bulk: bool = False
     _released: set[str] = field(default_factory=set)
+    _adopted_versions: dict[str, int] = field(default_factory=dict)
     _rows_before_rehearsal: Sequence[NewEventRow] = ()
     _consistency_token: str = ""
     _pending_documents: list[tuple[UUID, bytes]] = field(default_factory=list)
@@ -146,7 +154,7 @@ class UnitOfWork:
 
     async def find_aggregate(self, cls: type[AggregateT], stream: str) -> AggregateT | None:
         """Return the aggregate of this stream, or None if the stream has no events."""
-        if self.gives_way:
+        if self.is_bulk:
             await asyncio.sleep(0)
         if stream in self._aggregates:
             return cast("AggregateT | None", self._aggregates[stream])
@@ -199,7 +207,17 @@ class UnitOfWork:
         """Use these rows for the next load of their subjects. They must include this service's last event about each."""
         await self.load_person_keys(cache.find_person_ids_in_events(chain(*rows_by_subject.values())))
         self._prefetched |= rows_by_subject
+        for subject, rows in rows_by_subject.items():
+            stream = self._get_integration_event_stream_name(subject)
+            self._adopted_versions[stream] = max((row.version for row in rows if row.stream == stream), default=0)
         cache_application_numbers_from_events(chain(*rows_by_subject.values()))
+
+    async def require_adopted_events_current(self) -> None:
+        """Raise Conflict if this service has written about a subject since its rows were chosen, so they may not suffice."""
+        if versions := self._adopted_versions:
+            rows = await self.store.pool.fetch(READ_LAST_EVENTS_SQL, list(versions))
+            if any(row.version != versions[row.stream] for row in rows):
+                raise Conflict
 
     async def require_not_duplicate_command(self) -> None:
         """Raise DuplicateCommand or IdempotencyKeyReused if the command's idempotency key was used before.
@@ -236,7 +254,7 @@ class UnitOfWork:
     async def _query_events(self, subjects: list[str], streams: list[str], *, is_retry: bool = False) -> None:
         key, self.idempotency_key = self.idempotency_key, None
         snapshots = {stream: snapshot for stream in streams if (snapshot := cache.get_cached_snapshot(stream))}
-        if self.gives_way and not is_retry:
+        if self.is_bulk and not is_retry:
             snapshots |= await self._load_stored_snapshots(filter(self._uses_stored_snapshot, streams))
         since = {stream: snapshots[stream].aggregate.version if stream in snapshots else 1 for stream in streams}
         rows = await read_events_unless_duplicate_command(self.store, key, subjects, since)
@@ -253,7 +271,7 @@ class UnitOfWork:
 
     def _uses_stored_snapshot(self, stream: str) -> bool:
         """A released stream is read at its first version again, with the queued events on top."""
-        is_alone = self.gives_way and not (self.read_scope or self._rows_before_rehearsal)
+        is_alone = self.is_bulk and not (self.read_scope or self._rows_before_rehearsal)
         return is_alone and stream not in self._released and self.service.snapshots.find_schema(stream) is not None
 
     async def _load_stored_snapshots(self, streams: Iterable[str]) -> dict[str, AggregateSnapshot]:
@@ -286,7 +304,7 @@ class UnitOfWork:
 
     async def load_events_to_observe(self, subject: str) -> list[EventRow]:
         """Return the events for an entry of `loaded_subjects`. After its release, they include the queued ones."""
-        if self.gives_way:
+        if self.is_bulk:
             await asyncio.sleep(0)
         rows = await self.load_events(subject)
         if subject in self._released:
@@ -335,10 +353,12 @@ class UnitOfWork:
         if self._get_integration_event_stream_name(subject) not in self._stream_heads:
             await self.load_events(subject)
 
-    async def load_stream_head(self, subject: str) -> None:
-        """Read only this service's last event about a subject. That is enough to append one that needs no keys."""
-        stream = self._get_integration_event_stream_name(subject)
-        self._remember_stream_head(stream, await self.store.pool.fetch(READ_LAST_EVENT_SQL, stream))
+    async def load_stream_heads(self, subjects: Iterable[str]) -> None:
+        """Read only this service's last event about each subject. That is enough to append one that needs no keys."""
+        streams = list(map(self._get_integration_event_stream_name, subjects))
+        rows = await self.store.pool.fetch(READ_LAST_EVENTS_SQL, streams)
+        for stream in streams:
+            self._remember_stream_head(stream, [row for row in rows if row.stream == stream])
 
     async def load_person_keys(self, persons: Iterable[UUID]) -> None:
         """Load these persons' encryption keys.
@@ -458,7 +478,7 @@ class UnitOfWork:
         assert self.read_scope is None, "a unit of work with shared reads cannot commit"
         await documents.store_documents(self.store.pool, self._keys, self._pending_documents)
         cacheable = [aggregate for aggregate in self._aggregates.values() if aggregate and aggregate.is_cached]
-        hint = PrefetchHint() if self.gives_way else self._prefetch_hint  # Long work reads each chunk in its own way.
+        hint = PrefetchHint() if self.is_bulk else self._prefetch_hint  # Long work reads each chunk in its own way.
         for stream in filter(
             None, (self._first_stream, *(a.id for a in cacheable if a.id not in self._prefetch_hint.streams))
         ):

@@ -12,7 +12,9 @@ from itertools import chain
 from shared.kernel.store.append_sql import EVENT_COLUMNS, SqlValues
 
 SELECT_EVENTS_SQL = f"select tx, position, {EVENT_COLUMNS} from events"
-READ_LAST_EVENT_SQL = f"{SELECT_EVENTS_SQL} where stream = $1 order by version desc limit 1"
+READ_LAST_EVENTS_SQL = f"""select last.* from unnest((select $1::text[])) streams(name), lateral (
+  {SELECT_EVENTS_SQL} where stream = name order by version desc limit 1
+) last"""
 SELECT_IDEMPOTENCY_RECORDS_SQL = (
     "select null, null, null, scope, status, null, key, result, body, null, null from answers"
 )
