@@ -94,12 +94,16 @@ class KeyRing:
 
     def open(self, person: UUID, sealed: str) -> str | None:
         """Decrypt a text with the person's key. Return None if the key is missing or does not match."""
+        cipher = self._find_cipher(person)
+        return _decrypt_text(cipher, person.bytes, sealed) if cipher else None
+
+    def _find_cipher(self, person: UUID) -> AESGCM | None:
         if (key := self._keys.get(person)) is None:
             return None
-        last = self._last_cipher  # A case has many values with one key, and a new cipher costs more than one value.
+        last = self._last_cipher  # An event has many values with one key, and a new cipher costs more than one value.
         if last is None or last[0] is not key:
             last = self._last_cipher = key, AESGCM(key)
-        return _decrypt_text(last[1], person.bytes, sealed)
+        return last[1]
 
     def decrypt_texts(self, person: UUID, values: Sequence[str | None]) -> list[str | None]:
         """Decrypt several texts with one person's key. A result is None if its input is None or cannot be decrypted."""
@@ -109,10 +113,10 @@ class KeyRing:
         return [None if sealed is None else _decrypt_text(cipher, owner, sealed) for sealed in values]
 
     def encrypt_bytes(self, person: UUID, content: bytes) -> bytes:
-        if person not in self._keys:
+        if (cipher := self._find_cipher(person)) is None:
             raise NoKeys(f"there is no key for person {person}")
         nonce = os.urandom(NONCE_BYTES)
-        return nonce + AESGCM(self._keys[person]).encrypt(nonce, content, person.bytes)
+        return nonce + cipher.encrypt(nonce, content, person.bytes)
 
     def decrypt_bytes(self, person: UUID, ciphertext: bytes) -> bytes | None:
         if person not in self._keys:

@@ -60,11 +60,6 @@ def _read_merged_people(checked_path: Path, parser: PersonRowParser) -> Iterator
         yield person.model_copy(update=parser.repeated[person.number]) if person.number in parser.repeated else person
 
 
-def find_duplicate_people_positions(checked_path: Path) -> tuple[int, ...]:
-    """Return the zero-based positions of the people who appeared in the file more than once."""
-    return tuple(position for position, person in enumerate(read_validated_people(checked_path)) if person.repeated)
-
-
 def read_validated_people(checked_path: Path) -> Iterator[ImportedPersonRow]:
     """Yield the people that `validate_recipient_spreadsheet` wrote to this file."""
     return tables.read_validated_rows(checked_path, ImportedPersonRow)

@@ -20,11 +20,7 @@ from services.intake.cases.recipient_list.amounts import (
     calculate_benefit_per_person_in_tenge,
     get_benefit_per_person_in_mci,
 )
-from services.intake.cases.recipient_list.check import (
-    find_duplicate_people_positions,
-    read_validated_people,
-    validate_recipient_spreadsheet,
-)
+from services.intake.cases.recipient_list.check import read_validated_people, validate_recipient_spreadsheet
 from services.intake.cases.recipient_list.domain import RECIPIENTS_PER_BATCH, BenefitRecipientList
 from services.intake.cases.recipient_list.refusals import ListNamesUploader
 from services.intake.identity.account.known_names import SubmittedNameChecker
@@ -89,42 +85,44 @@ class RecipientListUpload(RecipientListImport):
             )
             if checked.problems:
                 raise TableHasInvalidRows(checked)
-            if await asyncio.to_thread(self._list_contains_uploader, rows_path):
-                raise ListNamesUploader
-            await self._require_names_match_known_iins(rows_path)
-            list_args = (
-                file_digest,
-                checked.rows,
-                tuple(checked.counts.values()),
-                await asyncio.to_thread(find_duplicate_people_positions, rows_path),
-            )
+            list_args = file_digest, checked.rows, tuple(checked.counts.values()), await self._check_people(rows_path)
             await self._run_handler(handlers.create_recipient_list, self.application, *list_args)
             for number, part in enumerate(iter_row_batches(read_validated_people(rows_path), RECIPIENTS_PER_BATCH), 1):
                 await self._run_handler(handlers.import_recipient_batch, self.secret, self.application, number, part)
         accepted = await self.by.execute(handlers.create_recipient_list, self.application, *list_args)
         return TableAcceptedResponse(**accepted.model_dump(), remarks=build_remarks_on_unread_parts(checked, language))
 
-    async def _require_names_match_known_iins(self, rows_path: Path) -> None:
-        """Raise TableHasInvalidRows if a row's IIN is on record under another name, unless the official has confirmed that IIN.
+    async def _check_people(self, rows_path: Path) -> tuple[int, ...]:
+        """Return the zero-based positions of the people who appeared in the file more than once.
 
-        The official's permission is checked first, because the error reveals something about the stored names. A
-        resumed upload is not checked again.
+        Raise ListNamesUploader, or TableHasInvalidRows if a row's IIN is on record under another name and the official
+        has not confirmed that IIN.
         """
+        comparison, repeated = await self._begin_comparing_names(), list[int]()
+        for number, rows in enumerate(iter_row_batches(read_validated_people(rows_path), RECIPIENTS_PER_BATCH)):
+            await asyncio.sleep(0)
+            if any(self.by.actor_context.identity.has_iin(row.number) for row in rows):
+                raise ListNamesUploader
+            repeated += (place for place, row in enumerate(rows, number * RECIPIENTS_PER_BATCH) if row.repeated)
+            if comparison:
+                unconfirmed = {row.number: row.name for row in rows if row.number not in self.confirmed_iins}
+                await comparison.compare_with_accounts(await self.by.begin_unit_of_work(), unconfirmed)
+        if comparison:
+            await self._finish_comparing_names(comparison, rows_path)
+        return tuple(repeated)
+
+    async def _begin_comparing_names(self) -> SubmittedNameChecker | None:
+        """Check the official's permission, because the errors reveal stored names. A resumed upload is not compared again."""
         work = await self.by.begin_unit_of_work()
         if await work.find_aggregate(BenefitRecipientList, BenefitRecipientList.create_id(self.application)):
-            return
+            return None
         loading = handlers.load_case_during_document_check(work, self.by.actor_context, self.application)
         await self.by.own_case_guard.run_handler(work, loading)
-        comparison = SubmittedNameChecker(self.secret)
-        unconfirmed = (row for row in read_validated_people(rows_path) if row.number not in self.confirmed_iins)
-        for rows in iter_row_batches(unconfirmed, RECIPIENTS_PER_BATCH):
-            await comparison.compare_with_accounts(await self.by.begin_unit_of_work(), {r.number: r.name for r in rows})
+        return SubmittedNameChecker(self.secret)
+
+    async def _finish_comparing_names(self, comparison: SubmittedNameChecker, rows_path: Path) -> None:
         for batch in comparison.names_by_list_batch:
             await comparison.compare_with_recipient_list_batch(await self.by.begin_unit_of_work(), batch)
         if comparison.differing:
             locations = (row.location for row in read_validated_people(rows_path) if row.number in comparison.differing)
             await asyncio.to_thread(reject_names_differing_from_stored, locations)
-
-    def _list_contains_uploader(self, rows_path: Path) -> bool:
-        identity = self.by.actor_context.identity
-        return any(identity.has_iin(person.number) for person in read_validated_people(rows_path))
