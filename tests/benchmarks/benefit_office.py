@@ -1,11 +1,9 @@
 """An office that grants and pays monthly benefits, in a demo installation of any release."""
 
 import asyncio
-import json
-from asyncio.subprocess import DEVNULL
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import asynccontextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from uuid import UUID, uuid4
 
@@ -13,17 +11,22 @@ import httpx
 import yaml
 
 from reglament.client.client import Client
+from reglament.client.moving_in import import_table
 from reglament.demo.environment import make_fictional_iban
 from reglament.demo.people import DEMO_OFFICIALS
 from reglament.demo.seed_data import create_accounts
-from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
+from reglament.storage.home import InstallationHome
+from shared.contracts.payment_orders import build_pay_list_order_path
 from shared.identity.roles import Role
 from tests.benchmarks.framework import Metric, record_values
-from tests.benchmarks.people import HTTP_TIMEOUT_SECONDS
-from tests.benchmarks.processes import CpuMeter, start_process
+from tests.benchmarks.people import HTTP_TIMEOUT_SECONDS, generate_iins
+from tests.benchmarks.processes import CpuMeter
+from tests.benchmarks.recipients_table import write_recipients_table
 from tests.benchmarks.releases import CHECKOUT, extract_release
 from tests.benchmarks.town import make_access_token
 from tests.benchmarks.usage import measure_cost, read_megabytes_by_name, track_peak_memory, wait_until_idle
+from tests.support.agencies import AddedAgency
+from tests.support.earlier_release import EMBEDDED_DEMO, serve
 from tests.support.law_today import shorten_hardship
 
 ACT_CODE = "benefits"
@@ -76,6 +79,25 @@ class BenefitOffice:
         await self.head.command(f"{COMMISSION_API}/determinations/{registered['id']}/grant", {"what": "taught-at-home"})
         return str(registered["id"])
 
+    async def import_benefits(self, folder: Path, count: int) -> None:
+        file = folder / "recipients.xlsx"
+        write_recipients_table(
+            file, generate_iins(count), paid_through="none", decided_on=f"10.01.{YEAR}", tenge=MCI_TENGE, village=None
+        )
+        result = await import_table(self.head, PROVIDER, file, {})
+        assert result["problems"] == [], result["problems"][0]
+
+    async def draw_pay_list(self, month: int, count: int) -> str:
+        """Return the path of its payment order."""
+        await self.move_clock(month)
+        drawn = await self.executor.command(f"{COMMISSION_API}/payments/{PROVIDER}/pay-lists", {"most": count})
+        return build_pay_list_order_path(PROVIDER, drawn["id"])
+
+    async def report_paid(self, treasury: AddedAgency, order: str, month: int, count: int) -> None:
+        lines = [{"line": line, "outcome": "paid", "on": f"{YEAR}-{month:02d}-17"} for line in range(1, count + 1)]
+        client = await replace(treasury, operator=self.operator).log_in()
+        await client.command(f"{order}/outcomes", {"lines": lines})
+
     async def settle(self) -> None:
         """On a busy machine, an installation can look idle for a moment while it waits for the disk."""
         for _ in range(5):
@@ -111,31 +133,24 @@ def write_act(release: Path, folder: Path, **benefit: object) -> None:
 
 
 @asynccontextmanager
-async def run_office(release: Path, folder: Path, **settings: str) -> AsyncIterator[BenefitOffice]:
+async def run_office(
+    release: Path, folder: Path, command: tuple[str, ...] = EMBEDDED_DEMO, **settings: str
+) -> AsyncIterator[BenefitOffice]:
     """Run the installation in this folder. Start it anew before measuring memory, because a process reuses what it freed."""
-    serving = folder / "home" / "serving.json"
-    serving.unlink(missing_ok=True)
-    environment = {"REGLAMENT_HOME": str(serving.parent), "REGLAMENT_REGULATIONS": str(folder / "act"), "PORT": "0"}
-    async with start_process(
-        "reglament", "run", "--demo", release=release, stdout=DEVNULL, **environment, **settings
-    ) as process:
-        while not (serving.exists() and serving.with_name(SAMPLE_CASE_PLAYED_MARKER_FILE).exists()):
-            assert process.returncode is None
-            await asyncio.sleep(0.05)
-        url = json.loads(serving.read_text())["url"]
-        async with httpx.AsyncClient(base_url=url, timeout=HTTP_TIMEOUT_SECONDS, trust_env=False) as http:
-            home = InstallationHome.open(serving.parent)
-            operator = Client(http, make_access_token(home.private_key, uuid4(), Role.OPERATOR, provider=None))
-            people = [person for person in DEMO_OFFICIALS if person.handle in ROLE_BY_OFFICIAL]
-            accounts = await create_accounts(operator, people, [PROVIDER])
-            officials = {
-                name: Client(http, make_access_token(home.private_key, UUID(accounts[name]), role, provider=PROVIDER))
-                for name, role in ROLE_BY_OFFICIAL.items()
-            }
-            await officials["executor"].get(
-                f"{COMMISSION_API}/payments"
-            )  # The first request builds a service's routes.
-            yield BenefitOffice(process.pid, operator, **officials)
+    home = InstallationHome.open(folder / "home", demonstration=True)
+    home.mark_sample_case_played()
+    async with serve(release, home.path, command, REGLAMENT_REGULATIONS=str(folder / "act"), **settings) as served:
+        pid, http = served[0], served[1].http
+        http.timeout = httpx.Timeout(HTTP_TIMEOUT_SECONDS)
+        operator = Client(http, make_access_token(home.private_key, uuid4(), Role.OPERATOR, provider=None))
+        people = [person for person in DEMO_OFFICIALS if person.handle in ROLE_BY_OFFICIAL]
+        accounts = await create_accounts(operator, people, [PROVIDER])
+        officials = {
+            name: Client(http, make_access_token(home.private_key, UUID(accounts[name]), role, provider=PROVIDER))
+            for name, role in ROLE_BY_OFFICIAL.items()
+        }
+        await officials["executor"].get(f"{COMMISSION_API}/payments")  # The first request builds a service's routes.
+        yield BenefitOffice(pid, operator, **officials)
 
 
 async def measure_side_by_side(

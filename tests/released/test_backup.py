@@ -7,6 +7,7 @@ import re
 from collections import Counter
 from collections.abc import AsyncIterator
 from functools import partial
+from itertools import groupby
 from pathlib import Path
 from typing import Any
 
@@ -22,7 +23,11 @@ from reglament.client.verify import Verification
 from reglament.demo import signing
 from reglament.demo.login import log_in_with_certificate
 from reglament.storage.home import InstallationHome
+from services.commission.main import SERVICE as COMMISSION_SERVICE
 from shared.contracts.payment_orders import ORDERS_PATH
+from shared.kernel.store.event_store import EventRow
+from shared.kernel.store.read_sql import SELECT_EVENTS_SQL
+from shared.kernel.store.vault import KeyRing
 from tests.access.scenes import IBAN
 from tests.architecture.sources import ROOT
 from tests.faults.process import SystemProcess
@@ -146,6 +151,24 @@ def test_restored_backup_passes_verification(restored: RestoredInstallation) -> 
 @EVERY_RELEASE
 def test_restored_backup_gives_the_released_responses(restored: RestoredInstallation) -> None:
     assert_only_corrections_differ(restored.release, "responses", restored.changed_responses)
+
+
+@EVERY_RELEASE
+async def test_released_streams_fit_the_snapshots_schemas(restored: RestoredInstallation) -> None:
+    build_dsn = EmbeddedPostgres(restored.home).build_database_dsn
+    async with open_session(build_dsn(get_database_name("vault"))) as session:
+        keys = KeyRing(dict(await session.fetch("select person, key from keys")))
+    async with open_session(build_dsn(get_database_name("commission"))) as session:
+        rows = await session.fetch(f"{SELECT_EVENTS_SQL} order by stream, version", record_class=EventRow)
+    streams = groupby(rows, key=lambda row: row.stream)
+    aggregates = [
+        (schema, COMMISSION_SERVICE.event_registry.replay(schema.aggregate, list(events), keys))
+        for stream, events in streams
+        if (schema := COMMISSION_SERVICE.snapshots.find_schema(stream))
+    ]
+    assert aggregates
+    for schema, aggregate in aggregates:
+        assert vars(schema.deserialize(schema.serialize(aggregate))) == vars(aggregate)
 
 
 async def find_changed_responses(restored: RestoredInstallation) -> list[str]:

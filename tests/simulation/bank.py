@@ -83,11 +83,15 @@ class Bank:
                 require(is_latest, "old-account", f"{case.name} is paid to …{ending}, but the page shows {shown}")
 
     async def report(self, nth: int, outcome: str) -> bool:
-        """Report on a transfer that the bank has not returned. Even a paid one can come back."""
+        """Report on a transfer that the bank has not returned. Even a paid one can come back.
+
+        Every second report has a reference.
+        """
         if not (candidates := self.returnable[nth:]):
             return False
         transfer, office = candidates[0], self.world.office
-        body = {"lines": [{"line": transfer.line, "outcome": outcome, "on": self.world.today.isoformat()}]}
+        line = {"line": transfer.line, "outcome": outcome, "on": self.world.today.isoformat()}
+        body = {"lines": [line | {"reference": f"ПП-{nth}"} if nth % 2 else line]}
         response = await office.send(office.tokens["treasury"], "POST", f"{transfer.order}/outcomes", json=body)
         transfer.is_returned = response.is_success and outcome == "returned"
         return response.is_success

@@ -12,8 +12,10 @@ from shared.case.loading import parse_case_event
 from shared.contracts.commission import PaymentMade
 from shared.kernel.commands.stored_snapshots import SnapshotSchema
 from tests.simulation.history import History, assert_invariants_held, load_history, replay
+from tests.simulation.inspection import verify_installation
 from tests.simulation.moves import Move, parse_history
 from tests.simulation.office import Office
+from tests.simulation.paid_grant import PAID_BENEFIT, Grant
 
 pytestmark = pytest.mark.server
 
@@ -42,7 +44,22 @@ MOVES_BETWEEN_LISTS = {
     "complaint": """
 - {do: complain, by: applicant, at: intake A}
 - {do: satisfy-complaint, at: intake A}""",
+    "successor": """
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2, enter: {what: four-months, count: null}}
+- {do: notify, at: notification A2}""",
     "four eyes": "- {do: policy, enter: {four-eyes: true}}",
+}
+CALCULATED = [*PAID_BENEFIT, *NEXT_MONTH[-1:]]
+"""Its obligations start with the first payment."""
+MOVES_BETWEEN_CALCULATED_LISTS = {
+    "nothing": "[]",
+    "raise": "- {do: recalculate-benefit, at: commission A, enter: {answers.income: '0'}}",
+    "withheld debt": """
+- {do: recalculate-benefit, at: commission A, enter: {answers.income: '50000.50', announce: true}}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: recalculate-benefit, at: commission A}""",
 }
 
 
@@ -89,6 +106,30 @@ async def test_rows_stay_right_after_an_event_between_two_lists(office: Office, 
     later = history.moves[SECOND_REPORT + 1 :]
     assert later[: len(between)] == between
     assert "bank" in {move.do for move in later[len(between) :]}
+
+
+@pytest.mark.parametrize(
+    ("name", "event"),
+    [("nothing", "PaymentConfirmed"), ("raise", "BenefitRecalculated"), ("withheld debt", "PaymentWithheld")],
+)
+async def test_calculated_benefit_stays_right_after_an_event_between_two_lists(office: Office, name, event) -> None:
+    between = parse_history(MOVES_BETWEEN_CALCULATED_LISTS[name])
+    history = await replay(office, [*CALCULATED, *between, *NEXT_MONTH * 2], "moves")
+    assert_invariants_held(history)
+    assert event in {row.type for row in office.system.network.published}
+    assert office.system.shortcuts["cabinet"] > 0
+
+
+async def test_report_after_an_erasure_uses_no_snapshot(office: Office) -> None:
+    """The erasure needs all four months to be paid, but not their reports."""
+    grant = await Grant.start(office, MONTHS[:-1])
+    pool = office.system.nodes["commission"].store.pool
+    assert await pool.fetchval("select count(*) from snapshots") == 2
+    await grant.erase()
+    assert await grant.player.bank.report(3, "paid")
+    await office.system.settle()
+    await verify_installation(grant.player.world)
+    assert await pool.fetchval("select count(*) from snapshots") == 0
 
 
 async def test_imported_benefit_takes_the_shortcuts(office: Office) -> None:

@@ -38,11 +38,11 @@ async def restore_released_backup(commit: str, release: Path, home: Path) -> Non
 
 @asynccontextmanager
 async def serve(
-    release: Path, folder: Path, command: tuple[str, ...] = EMBEDDED_DEMO
+    release: Path, folder: Path, command: tuple[str, ...] = EMBEDDED_DEMO, **settings: str
 ) -> AsyncIterator[tuple[int, Client]]:
     """Yield the id of the main process and an operator's client, as soon as the demo serves."""
     home = InstallationHome.open(folder, demonstration=True)
-    environment = {"REGLAMENT_HOME": str(folder), "HOST": "127.0.0.1", "PORT": "0", "DEMO": "1"}
+    environment = {"REGLAMENT_HOME": str(folder), "HOST": "127.0.0.1", "PORT": "0", "DEMO": "1", **settings}
     async with start_process("reglament", *command, release=release, stdout=DEVNULL, **environment) as process:
         async with asyncio.timeout(START_TIMEOUT_SECONDS):
             while not (serving := home.read_running_server_info()):
