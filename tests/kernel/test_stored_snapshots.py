@@ -81,6 +81,15 @@ async def test_missing_outdated_or_damaged_snapshot_changes_nothing(store, vault
     assert (await load_in_bulk(store, vault)).days == 21
 
 
+def test_other_source_code_has_another_digest(tmp_path, monkeypatch):
+    monkeypatch.syspath_prepend(tmp_path)
+    for package, days in (("old_library", 14), ("same_library", 14), ("new_library", 21)):
+        (tmp_path / package / "loans").mkdir(parents=True)
+        (tmp_path / package / "loans" / "domain.py").write_text(f"DAYS = {days}")
+    old, same, new = (SnapshotStore.for_package(f"{age}_library").code_digest for age in ("old", "same", "new"))
+    assert old == same != new
+
+
 async def test_snapshot_is_unreadable_after_an_erasure(store, vault, person):
     await falsify_snapshot(store, vault, person)
     assert "Айгүл" not in await store.pool.fetchval("select snapshots::text from snapshots")

@@ -3,6 +3,7 @@
 import asyncio
 import json
 from datetime import UTC, datetime, timedelta
+from itertools import count
 from pathlib import Path
 from uuid import UUID, uuid4
 
@@ -10,7 +11,7 @@ import pytest
 
 from services.notification.mail.domain import EmailDelivery
 from services.notification.mail.rules import load_mail_retry_settings
-from services.notification.mail.smtp import MailServerUnavailable
+from services.notification.mail.smtp import MailServerUnavailable, SmtpConnection
 from services.notification.settings import MailSettings
 from shared.contracts.conversation import MessagePosted
 from shared.contracts.intake import ContactGiven
@@ -25,6 +26,7 @@ from tests.notification.fake_smtp import FakeSmtpServer
 from tests.notification.harness import NotificationHarness
 from tests.notification.mail_round import run_mail_round
 from tests.notification.story import CaseStory, utc
+from tests.support.waiting import eventually
 
 FIRST_ATTEMPT_AT = datetime(2030, 1, 7, 4, tzinfo=UTC)
 
@@ -230,6 +232,33 @@ class TestApplicantEmail:
         )  # Builds the read model.
         await asyncio.gather(run_mail_round(harness, smtp), run_mail_round(harness, smtp))
         assert len(smtp.accepted) == 1
+
+    async def test_stalled_or_failed_email_does_not_hold_up_the_outcomes_of_its_batch(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        others = [await harness.new_story() for _ in range(2)]
+        for other in others:
+            await other.register()
+        connect, calls, may_fail = SmtpConnection.connect, count(), asyncio.Event()
+
+        async def stall_first_connection(settings: MailSettings) -> SmtpConnection:
+            if next(calls):
+                return await connect(settings)
+            await may_fail.wait()
+            raise MailServerUnavailable
+
+        async def are_other_outcomes_stored() -> bool:
+            outcomes = [await delivery_events(harness, one) for one in (story, *others)]
+            return sorted(outcomes) == [[], ["NoticeDelivered"], ["NoticeNotDelivered"]]
+
+        monkeypatch.setattr(SmtpConnection, "connect", stall_first_connection)
+        monkeypatch.setattr("services.notification.mail.loop.MAX_OUTCOME_DELAY_SECONDS", 0.05)
+        smtp.recipient_replies = ["550 nobody of that name"]
+        sending = asyncio.create_task(run_mail_round(harness, smtp))
+        await eventually(are_other_outcomes_stored)
+        may_fail.set()
+        with pytest.raises(MailServerUnavailable):
+            await sending
 
     async def test_message_older_than_a_week_is_not_emailed(
         self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer

@@ -55,7 +55,7 @@ class PendingEmailSender(PendingMessageSender[MailSettings, PendingMail]):
     async def try_sending_all(self, messages: AsyncIterator[PendingMail]) -> int:
         """Attempt every due e-mail, and return the number of attempts. A failed message does not block others.
 
-        A batch has one e-mail for each recipient and subject, so that those about one case arrive in order.
+        A batch has one e-mail for each recipient and subject, so that those about one case are first attempted in order.
         """
         attempts = 0
         batch: dict[tuple[str, UUID | None], PendingMail] = {}

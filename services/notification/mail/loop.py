@@ -27,6 +27,8 @@ from shared.telemetry.tracing import continue_trace, current_traceparent
 
 POLL_SECONDS = 1.0
 MAX_BACKOFF_SECONDS = 60.0
+MAX_OUTCOME_DELAY_SECONDS = 1.0
+"""How long an outcome waits for the other attempts of its batch."""
 RECHECK_DELAY = timedelta(minutes=1)
 """How long to skip a message that the read model lists as pending, although it is finished or not yet due."""
 TRACEPARENT_SQL = """select coalesce((select meta from events where id = $2),
@@ -97,15 +99,23 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
 
         Their outcomes are committed together, because each commit wakes the readers of every service.
         """
-        results = await asyncio.gather(*map(self._try_sending_if_due, batch), return_exceptions=True)
+        attempts = asyncio.gather(*map(self._try_sending_if_due, batch), return_exceptions=True)
+        try:
+            while not attempts.done() or self._outcomes:
+                await asyncio.wait([attempts], timeout=MAX_OUTCOME_DELAY_SECONDS)
+                await self._commit_queued_outcomes()
+        finally:
+            attempts.cancel()
+        for result in attempts.result():
+            if isinstance(result, BaseException):
+                raise result
+        return sum(result is True for result in attempts.result())
+
+    async def _commit_queued_outcomes(self) -> None:
         if outcomes := self._outcomes.copy():
             self._outcomes.clear()
             with self._postpone_on_error(*(outcome.pending for outcome in outcomes)):
                 await self._commit_outcomes(outcomes)
-        for result in results:
-            if isinstance(result, BaseException):
-                raise result
-        return sum(result is True for result in results)
 
     async def _try_sending_if_due(self, pending: PendingT) -> bool:
         work = await self.node.begin_unit_of_work()
@@ -171,6 +181,6 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
                     work.save_aggregate(delivery)
             return ""
 
-        with continue_trace(outcomes[0].traceparent):
+        with continue_trace(outcomes[0].traceparent if len(outcomes) == 1 else None):
             await self.node.execute_command(save_delivery_outcome, SYSTEM_ACTOR)
         return deliveries
