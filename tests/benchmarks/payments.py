@@ -13,28 +13,28 @@ from tests.benchmarks.usage import wait_until_idle
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.support.agencies import AddedAgency, add_agency
 
-LINE_COUNT = 100
 CPU_METRIC_BY_MONTH = {1: "the first month, CPU", 3: "the third month, CPU", 11: "the eleventh month, CPU"}
 MEMORY_MONTH, MEMORY_METRIC = 10, "the tenth month, added memory"
 MAIL_SUFFIX = ", with a mail server"
+LINES_BY_SUFFIX = {"": 300, MAIL_SUFFIX: 100}
 CONCURRENT_CLERKS = 16
 
 
 async def measure(scale: RunOptions) -> Report:
-    count = scale.pick_int(LINE_COUNT, 10)
+    counts = {suffix: scale.pick_int(count, 10) for suffix, count in LINES_BY_SUFFIX.items()}
     beside = scale.beside or DEFAULT_BASELINE_NAME
     units = {**dict.fromkeys(CPU_METRIC_BY_MONTH.values(), "s"), MEMORY_METRIC: "MB"}
     lines = []
-    for suffix in ("", MAIL_SUFFIX):
+    for suffix, count in counts.items():
         own = [Metric(name + suffix, unit, beside=beside) for name, unit in units.items()]
         await measure_side_by_side(own, scale.beside, partial(measure_release, count=count, suffix=suffix))
         lines += own
     return Report(
         "Paying monthly benefits",
         "",
-        f"An embedded installation imports {count:,} benefits. Each month, an executor draws a pay list, and the treasury "
-        "then reports every line as paid. With a mail server, the benefits are granted at the counter instead, because a "
-        "table has no e-mail addresses. Each line then sends two e-mails.",
+        f"An embedded installation imports {counts['']} benefits. Each month, an executor draws a pay list, and the treasury "
+        f"then reports every line as paid. With a mail server, {counts[MAIL_SUFFIX]} are granted at the counter instead, "
+        "because a table has no e-mail addresses. Each line then sends two e-mails.",
         lines,
         [
             "The CPU time includes PostgreSQL, and the work that follows in all services. Each figure is from one run.",
