@@ -20,6 +20,7 @@ from tests.benchmarks.machine import describe_machine, read_steal_seconds
 from tests.benchmarks.results import render_results_page
 
 BENCHMARK_NAMES = (
+    "day",
     "region",
     "whole",
     "traces",

@@ -18,7 +18,7 @@ from tests.benchmarks.framework import DEFAULT_BASELINE_NAME, Goal, Metric, Repo
 from tests.benchmarks.office import fill_office
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.region_agencies import AGENCY_COUNT, Agencies
-from tests.benchmarks.region_archive import measure_table_bytes, store_copies
+from tests.benchmarks.region_archive import list_ended_demo_cases, measure_table_bytes, store_copies
 from tests.benchmarks.region_casework import CASES_PER_SITTING, Casework
 from tests.benchmarks.region_day import COMMAND_MIX, PAGE_MIX, WorkingDay, create_officials
 from tests.benchmarks.region_pay_run import PayRun
@@ -112,7 +112,8 @@ async def fill_with_real_cases(stack: RunningStack, agencies: Agencies, case_cou
 async def store_ended_cases(stack: RunningStack, agencies: Agencies, case_count: int) -> list[str]:
     """Store the copies, check that they cause no work, and return their originals."""
     events_before, bytes_before = await agencies.catch_up(), stack.read_kafka_event_bytes()
-    originals = await store_copies(stack.postgres, case_count)
+    originals = await list_ended_demo_cases(stack.postgres)
+    await store_copies(stack.postgres, originals, case_count)
     # Not zero, because a real case may miss a deadline meanwhile.
     assert await agencies.catch_up() - events_before < case_count / 10, "the copies reached the agencies"
     assert stack.read_kafka_event_bytes() - bytes_before < case_count * 100, "the copies reached Kafka"

@@ -38,16 +38,18 @@ COPY_EVENTS_SQL = f"""insert into events({EVENT_COLUMNS})
 TABLE_BYTES_SQL = "select relname = 'documents', sum(pg_total_relation_size(relid)) from pg_stat_user_tables group by 1"
 
 
-async def store_copies(postgres: EmbeddedPostgres, case_count: int) -> list[str]:
-    """Add at least this many copies of the granted and refused cases, and return the originals."""
+async def list_ended_demo_cases(postgres: EmbeddedPostgres) -> list[str]:
     intake = await connect_to_service(postgres, "intake")
     try:
-        originals = await intake.fetchval(LIST_ENDED_CASES_SQL)
+        return list(await intake.fetchval(LIST_ENDED_CASES_SQL))
     finally:
         await intake.close()
+
+
+async def store_copies(postgres: EmbeddedPostgres, originals: list[str], case_count: int) -> None:
+    """Add at least this many copies of these cases."""
     copies = -(-case_count // len(originals))
     await asyncio.gather(*(_copy_cases(postgres, service, originals, copies) for service in CASE_SERVICES))
-    return originals
 
 
 async def _copy_cases(postgres: EmbeddedPostgres, service: str, originals: list[str], copies: int) -> None:

@@ -1,4 +1,4 @@
-"""Part of the `region` benchmark: an official's browser, which loads pages, sends commands and keeps one page live."""
+"""Part of the `day` and `region` benchmarks: a browser that loads pages, sends commands and keeps one page live."""
 
 import asyncio
 from collections import Counter
@@ -15,9 +15,7 @@ RELOADED = "reloaded"
 
 
 @dataclass
-class Official:
-    account: str
-    role: Role
+class Browser:
     browser: httpx.AsyncClient
     running_reloads: int = 0
 
@@ -36,6 +34,14 @@ class Official:
     async def send_command(self, path: str, body: dict[str, Any]) -> str:
         headers = {"Authorization": f"Bearer {self.browser.cookies['session']}", "Idempotency-Key": str(uuid4())}
         return str((await self.browser.post(path, json=body, headers=headers)).raise_for_status().json()["id"])
+
+    async def wait_for_read_model(self, path: str, after: str) -> None:
+        """Unlike the client, this waits for any length of time."""
+        headers = {"Authorization": f"Bearer {self.browser.cookies['session']}"}
+        while True:
+            response = await self.browser.get(path, params={"after": after}, headers=headers)
+            if "Reglament-Behind" not in response.raise_for_status().headers:
+                return
 
     async def watch_page(self, path: str, stream_path: str, opened: asyncio.Event, outcomes: Counter[str]) -> None:
         """Do what `portal.js` does in every release: load the page again after each event that differs from the last.
@@ -63,3 +69,9 @@ class Official:
             outcomes[f"a reload raised {type(error).__name__}"] += 1
         finally:
             self.running_reloads -= 1
+
+
+@dataclass(kw_only=True)
+class Official(Browser):
+    account: str
+    role: Role

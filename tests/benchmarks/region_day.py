@@ -195,5 +195,5 @@ async def create_officials(exits: AsyncExitStack, stack: RunningStack, official_
         browser = httpx.AsyncClient(
             base_url=stack.url, cookies=cookies, timeout=REQUEST_TIMEOUT_SECONDS, verify=tls, trust_env=False
         )
-        officials.append(Official(account, role, await exits.enter_async_context(browser)))
+        officials.append(Official(await exits.enter_async_context(browser), account=account, role=role))
     return officials

@@ -77,10 +77,18 @@ def _read_memory_megabytes(pid: int) -> float:
 
 
 @asynccontextmanager
-async def run_stack(folder: Path, release: Path) -> AsyncIterator[RunningStack]:
-    """Run a demonstration as `make stack` does, with one broker and one process of each kind."""
-    home = InstallationHome.open(folder, demonstration=True)
-    environment = {"REGLAMENT_HOME": str(folder), "HOST": "127.0.0.1", "PORT": "0", "DEMO": "1"}
+async def run_stack(
+    folder: Path, release: Path, *, is_demo: bool = True, **settings: str
+) -> AsyncIterator[RunningStack]:
+    """Run an installation as `make stack` does, with one broker and one process of each kind."""
+    home = InstallationHome.open(folder, demonstration=is_demo)
+    environment = {
+        "REGLAMENT_HOME": str(folder),
+        "HOST": "127.0.0.1",
+        "PORT": "0",
+        "DEMO": str(int(is_demo)),
+        **settings,
+    }
     async with start_process("reglament", "stack", release=release, stdout=DEVNULL, **environment) as process:
         async with asyncio.timeout(START_TIMEOUT_SECONDS):
             while not (serving := home.read_running_server_info()):

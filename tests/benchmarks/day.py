@@ -1,0 +1,204 @@
+"""Benchmark: a region's working day on a real installation with ten offices, as `reglament stack`."""
+
+import asyncio
+import os
+import sys
+import time
+from collections import Counter
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+
+from shared.web.connection_capacity import raise_open_file_limit
+from tests.benchmarks.day_casework import STAGES
+from tests.benchmarks.day_filling import FILLING_COMMIT, FillingSize, run_region
+from tests.benchmarks.day_offices import POSTS_OF_AN_OFFICE
+from tests.benchmarks.day_requests import ENDED_CASE, OWN_CASE, REGISTER, REQUEST_KINDS, WAITING_CASE, WORK, WorkingDay
+from tests.benchmarks.day_trial import Trial, run_timed_trial, run_trial_beside, search_highest_rate
+from tests.benchmarks.framework import DEFAULT_BASELINE_NAME, Metric, Report, RunOptions
+from tests.benchmarks.processes import CpuMeter
+from tests.benchmarks.region_agencies import AGENCY_COUNT
+from tests.benchmarks.region_archive import store_copies
+from tests.benchmarks.releases import CHECKOUT, extract_release
+
+COST_RATE = 5.0
+"""Reloads and batches make a request's cost depend on the rate, so both releases are measured at this one."""
+FIRST_TRIAL_CPU_SHARE = 0.35
+"""The search starts at the rate whose requests would take this share of the cores."""
+MEASURED_PAGES = (WAITING_CASE, ENDED_CASE, OWN_CASE, WORK, REGISTER)
+
+
+@dataclass(frozen=True)
+class DaySize:
+    """`rest_seconds` is a multiple of the sockets' heartbeat interval, and `cost_seconds` gives a whole set of requests."""
+
+    filling: FillingSize
+    copies: int
+    cabinets: int
+    rest_seconds: float
+    views_per_page: int
+    cost_seconds: float
+
+
+FULL_SIZE = DaySize(
+    FillingSize(10, dict.fromkeys(STAGES, 6) | {"send": 30, "grant": 8, "ended": 12}, pay_lists=5, pay_list_lines=300),
+    copies=20_000,
+    cabinets=2_000,
+    rest_seconds=40,
+    views_per_page=35,
+    cost_seconds=60,
+)
+QUICK_SIZE = DaySize(
+    FillingSize(2, dict.fromkeys(STAGES, 3), pay_lists=1, pay_list_lines=10),
+    copies=100,
+    cabinets=50,
+    rest_seconds=3,
+    views_per_page=3,
+    cost_seconds=8,
+)
+
+
+@dataclass
+class MeasuredDay:
+    rest: Trial
+    milliseconds_by_page: dict[str, float]
+    cost: Trial
+    megabytes: Counter[str]
+    pay_runs: list[Trial]
+
+    def list_figures(self) -> list[tuple[str, str, float]]:
+        """If no trial passed, the highest rate is the lowest one tried, which is an upper bound."""
+        passed = [trial.rate for trial in self.pay_runs if trial.has_passed]
+        highest = max(passed, default=min(trial.rate for trial in self.pay_runs))
+        return [
+            ("highest rate during a pay run", "requests/s", highest),
+            ("CPU per request", "ms", compute_request_cpu(self.cost, self.rest)),
+            ("CPU at rest", "ms/s", compute_cpu_per_second(self.rest)),
+            ("memory", "MB", self.megabytes.total()),
+            *((f"CPU of {title}", "ms", used) for title, used in self.milliseconds_by_page.items()),
+        ]
+
+    def describe(self, title: str) -> list[str]:
+        used = self.cost.cpu_milliseconds
+        shares = ", ".join(f"{name} {share / used.total():.0%}" for name, share in used.most_common())
+        verdict = "" if any(trial.has_passed for trial in self.pay_runs) else " None passed."
+        return [
+            f"{title}, slow pages in each pay run: {'; '.join(map(Trial.describe, self.pay_runs))}.{verdict}",
+            f"{title}, slow pages at {self.cost.describe()}, beside {self.cost.reloads} reloads. Shares of the CPU: {shares}.",
+        ]
+
+
+def compute_cpu_per_second(trial: Trial) -> float:
+    return trial.cpu_milliseconds.total() / trial.duration_seconds
+
+
+def compute_request_cpu(trial: Trial, rest: Trial) -> float:
+    return (
+        trial.cpu_milliseconds.total() - compute_cpu_per_second(rest) * trial.duration_seconds
+    ) / trial.request_count
+
+
+def _announce(stage: str) -> None:
+    print(f"{time.strftime('%H:%M:%S')}   {stage}", file=sys.stderr, flush=True)
+
+
+@dataclass
+class DayRunner:
+    day: WorkingDay
+    size: DaySize
+    count_lost_connections: Callable[[], int]
+
+    async def measure(self) -> MeasuredDay:
+        day, size = self.day, self.size
+        _announce("warming up")
+        for kind in REQUEST_KINDS:
+            await kind.send(day)
+        _announce("measuring the rest, the pages and the cost of a request")
+        rest = await self._run(partial(run_timed_trial, day, 0, size.rest_seconds))
+        pages = await self._measure_pages(rest)
+        cost = await self._run(partial(run_timed_trial, day, COST_RATE, size.cost_seconds))
+        megabytes = day.region.stack.read_memory_megabytes()
+        _announce("paying")
+        first_rate = 1000 * (os.cpu_count() or 1) * FIRST_TRIAL_CPU_SHARE / compute_request_cpu(cost, rest)
+        payers = iter(day.region.offices)
+
+        async def run_beside_pay_run(rate: float) -> Trial:
+            return await self._run(
+                lambda: run_trial_beside(day, rate, day.pay(next(payers), size.filling.pay_list_lines))
+            )
+
+        pay_runs = await search_highest_rate(run_beside_pay_run, first_rate, size.filling.pay_lists)
+        return MeasuredDay(rest, pages, cost, megabytes, pay_runs)
+
+    async def _run(self, run_trial: Callable[[], Awaitable[Trial]]) -> Trial:
+        """Begin when the workers and the browsers have finished with the previous trial."""
+        region = self.day.region
+        await region.agencies.catch_up()
+        while region.browsers.count_running_reloads():
+            await asyncio.sleep(1)
+        async with region.agencies.poll_feeds() as polls:
+            trial = await run_trial()
+            failed_polls = sum(poll.done() for poll in polls)
+        trial.errors += Counter({"feed poll failed": failed_polls, "connection lost": self.count_lost_connections()})
+        _announce(trial.describe())
+        return trial
+
+    async def _measure_pages(self, rest: Trial) -> dict[str, float]:
+        """Open each kind of page in a row. Each case is opened for the first time."""
+        meter = CpuMeter(self.day.region.stack.pid, compute_cpu_per_second(rest))
+        async with self.day.region.agencies.poll_feeds():
+            return {
+                kind.title: await meter.measure_calls([partial(kind.send, self.day)] * self.size.views_per_page)
+                for kind in MEASURED_PAGES
+            }
+
+
+async def measure_release(release: Path, size: DaySize) -> MeasuredDay:
+    _announce("starting a copy of the filled installation; the day's first run fills it")
+    async with run_region(release, size.filling) as region:
+        day = WorkingDay(region)
+        await region.agencies.catch_up()
+        _announce(f"storing {size.copies:,} ended cases")
+        await store_copies(region.stack.postgres, [case.id for case in day.list_cases("ended")], size.copies)
+        async with day.connect_everybody(size.cabinets) as count_lost_connections:
+            return await DayRunner(day, size, count_lost_connections).measure()
+
+
+async def measure(scale: RunOptions) -> Report:
+    raise_open_file_limit()
+    size, beside, earlier = QUICK_SIZE if scale.quick else FULL_SIZE, scale.beside or DEFAULT_BASELINE_NAME, None
+    if scale.beside:
+        with extract_release(scale.beside) as release:
+            earlier = await measure_release(release, size)
+    today = await measure_release(CHECKOUT, size)
+    metrics = [Metric(name, unit, product_values=[value], beside=beside) for name, unit, value in today.list_figures()]
+    for metric, (*_, value) in zip(metrics, earlier.list_figures() if earlier else (), strict=False):
+        metric.baseline_values.append(value)
+    notes = [*(earlier.describe(beside) if earlier else ()), *today.describe("Reglament")]
+    return Report(
+        "A working day of ten offices", "", _describe_region(size), metrics, [*_describe_method(size), *notes]
+    )
+
+
+def _describe_region(size: DaySize) -> str:
+    filling = size.filling
+    cases, officials = filling.offices * sum(filling.cases_by_stage.values()), filling.offices * len(POSTS_OF_AN_OFFICE)
+    return (
+        f"A real installation as `reglament stack`, with a mail server. {filling.offices} offices have "
+        f"{cases:,} cases at all stages, which {FILLING_COMMIT} has entered, and {size.copies:,} SQL copies of the ended ones. "
+        f"{officials} officials have a live page open, and applicants {size.cabinets:,} cabinets. {AGENCY_COUNT} agencies get "
+        "webhooks and poll the feed every second."
+    )
+
+
+def _describe_method(size: DaySize) -> list[str]:
+    mix = ", ".join(f"{kind.share} × {kind.title}" for kind in REQUEST_KINDS)
+    return [
+        f"Of {sum(kind.share for kind in REQUEST_KINDS)} requests: {mix}. Pages come from the portal, and commands use the API.",
+        f"In a pay run, a list of {size.filling.pay_list_lines} imported benefits is drawn and downloaded, and a treasury reads "
+        "and confirms it. It ends when the cabinets show that. Meanwhile requests arrive at random, and are timed from when they "
+        "were due. A rate passes if 99 % of the pages take under a second and nothing fails.",
+        f"CPU per request and memory are measured at {COST_RATE:g} requests a second. The CPU time is that of all processes, "
+        "less what they use at rest. It includes the live pages' reloads. The load generator shares the cores.",
+    ]
