@@ -115,8 +115,11 @@ async def measure(scale: RunOptions) -> Report:
     table = build_people_table(count)
     if scale.beside:
         with extract_release(scale.beside) as earlier:
-            record_values(lines, (await _measure_phases(earlier, table, count))[0], is_baseline=True)
-    values, memory = await _measure_phases(CHECKOUT, table, count)
+            sides = (_measure_phases(release, table, count) for release in (earlier, CHECKOUT))
+            (baseline, _), (values, memory) = await asyncio.gather(*sides)
+        record_values(lines, baseline, is_baseline=True)
+    else:
+        values, memory = await _measure_phases(CHECKOUT, table, count)
     record_values(lines, values, is_baseline=False)
     durations = await _time_registrations_during_list(table, count)
     lines.append(
@@ -129,7 +132,8 @@ async def measure(scale: RunOptions) -> Report:
         "a workbook with each person's IIN, name, address and bank account.",
         lines,
         [
-            "The CPU time includes PostgreSQL, and the work that follows the commands in all services.",
+            "The CPU time includes PostgreSQL, and the work that follows the commands in all services. Two releases run at "
+            "the same time.",
             "Memory is the proportional set size, which counts shared memory once. At the peak, in MB: "
             f"{', '.join(f'{name} {megabytes}' for name, megabytes in memory.most_common())}.",
             f"The last row is from a further run, in which {len(durations)} applications were registered one after another.",
