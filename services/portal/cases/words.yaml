@@ -144,7 +144,7 @@ earlier-refused: {kk: "бас тартылды", ru: "отказано", en: "re
 earlier-withdrawn: {kk: "кері қайтарылды", ru: "отозвано", en: "withdrawn"}
 earlier-running: {kk: "қаралуда", ru: "на рассмотрении", en: "in progress"}
 remedies-complain: {kk: "Қалай шағымдануға болады", ru: "Как обжаловать отказ", en: "How to complain"}
-remedies-last-day: {kk: "Шағым берудің соңғы күні: {0}", ru: "Последний день для жалобы: {0}", en: "The last day to complain is {0}"}
+remedies-last-day: {kk: "Шағым берудің соңғы күні: {0}", ru: "Последний день для жалобы: {0}", en: "Last day to complain: {0}"}
 remedies-again: {kk: "Қайта жүгінуге бола ма", ru: "Можно ли обратиться снова", en: "Whether you can apply again"}
 remedies-how-to-apply: {kk: "Қалай жүгінуге болады", ru: "Как обратиться", en: "How to apply"}
 office-reach: {kk: "Қайда хабарласуға болады", ru: "Куда обращаться", en: "How to reach the office"}

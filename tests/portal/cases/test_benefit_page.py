@@ -67,6 +67,20 @@ async def test_payment_is_shown_with_its_month_and_what_was_withheld() -> None:
     assert "Text of payment-withheld." in card
 
 
+@pytest.mark.parametrize(
+    ("templates", "paid_on", "heading"),
+    [
+        ("payment-made payment-confirmed", "2027-03-02", "payment-confirmed"),
+        ("payment-made payment-confirmed", None, "payment-made"),
+        ("payment-made payment-confirmed payment-confirmed", "2027-03-02", "payment-made"),
+        ("payment-made payment-sent-back payment-confirmed", "2027-03-02", "payment-sent-back"),
+    ],
+)
+async def test_confirmation_heads_the_page_only_if_it_is_surely_of_the_last_payment(templates, paid_on, heading):
+    given = GIVEN | {"payments": [MARCH | {"paid_on": paid_on}]}
+    assert f"Text of {heading}." in get_first_card(await open_case(templates, state={"given": given}))
+
+
 @pytest.mark.parametrize(("later", "heading"), [("payment-made", "The end of"), ("money-returned", "money-returned")])
 async def test_later_news_does_not_hide_the_end_of_a_benefit(later: str, heading: str) -> None:
     page = await open_case(f"benefit-ends {later}")
