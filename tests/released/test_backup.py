@@ -166,7 +166,7 @@ async def test_released_streams_fit_the_snapshots_schemas(restored: RestoredInst
         for stream, events in streams
         if (schema := COMMISSION_SERVICE.snapshots.find_schema(stream))
     ]
-    assert aggregates
+    assert aggregates or restored.release == RELEASES[0]  # That one had no benefits.
     for schema, aggregate in aggregates:
         assert vars(schema.deserialize(schema.serialize(aggregate))) == vars(aggregate)
 
