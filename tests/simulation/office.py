@@ -1,7 +1,7 @@
 """The office from which every history starts: its acts, officials, commissions, budgets, treasury and evaluation."""
 
 from dataclasses import dataclass, field
-from datetime import date, timedelta
+from datetime import date
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -16,7 +16,7 @@ from shared.identity.tokens import issue_token
 from shared.web.idempotency import DRY_RUN_HEADER
 from tests.scoring.harness import HEALTH_DEPARTMENT, complete_facts
 from tests.simulation.acts import PROVIDER, SOURCE_BY_KIND, build_edition
-from tests.simulation.system import SimulatedSystem
+from tests.simulation.system import TOKEN_LIFETIME, SimulatedSystem
 from tests.simulation.violations import Violation
 from tests.support.agencies import AddedAgency, add_agency
 
@@ -43,7 +43,6 @@ FIGURES_OF_2027 = {"mci": "4600", "subsistence-minimum": "54000"}
 """These are invented."""
 POVERTY_LINES = ("37060", "36000", "39000.50")
 CORRECTED_MCIS = ("4500", "4700")
-TOKEN_LIFETIME = timedelta(days=30)
 
 
 @dataclass

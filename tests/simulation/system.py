@@ -45,6 +45,8 @@ from tests.support.stores import FixedClock, run_postgres_without_fsync
 from tests.support.typesetting import append_pages_if_typeset, compile_to_digest
 
 START = datetime(2026, 11, 2, 5, tzinfo=UTC)
+TOKEN_LIFETIME = timedelta(days=30)
+"""Tokens expire by system time, which must not end a slow history."""
 FAILPOINTS = (
     "append: before commit",
     "append: committed",
@@ -221,6 +223,7 @@ async def run_simulated_system(folder: Path) -> AsyncIterator[SimulatedSystem]:
             "services.commission.decisions.review.subscription.PAUSE_BETWEEN_BATCHES_SECONDS": 0,
             "services.commission.decisions.review.api.MAX_WAIT_SECONDS": 0,
             "services.commission.payments.journal.subscription.PAUSE_BETWEEN_BATCHES_SECONDS": 0,
+            "services.intake.agencies.agency.token_api.AGENCY_TOKEN_LIFETIME": TOKEN_LIFETIME,
             "services.notification.mail.deliver.MAX_CONCURRENT_SENDS": 1,
             "services.notification.mail.smtp._open_connection": None,  # Only `MailServer` takes e-mails.
             "services.portal.http_client.PooledTransport.handle_async_request": None,  # There is no socket to call.
