@@ -9,7 +9,6 @@ from services.portal.api_types import (
     ApplicantMessageResponse,
     ApplicationStateForOfficialResponse,
     ApplicationStateResponse,
-    BenefitWithPaymentsResponse,
     PrintableDocumentListItem,
 )
 from services.portal.cases.state import CaseState
@@ -60,23 +59,16 @@ def select_message_for_case_page_headline(state: CaseState) -> ApplicantMessageR
     news = [m for m in messages if m["template"] not in PAYMENT_MESSAGE_TEMPLATES]
     if news and news[-1]["template"] == "benefit-ends":  # The page shows the last payment above it.
         return news[-1]
-    if (
-        (given := state.get("given"))
-        and given["payments"]
-        and not _ends_with_last_payments_confirmation(messages, given)
-    ):
+    given = state.get("given")
+    if given and given["payments"] and not _may_end_with_confirmation(messages, given["payments"][-1]["paid_on"]):
         messages = [m for m in messages if m["template"] != "payment-confirmed"]
     return messages[-1] if messages and _does_message_still_describe_case(messages[-1]["template"], state) else None
 
 
-def _ends_with_last_payments_confirmation(
-    messages: list[ApplicantMessageResponse], given: BenefitWithPaymentsResponse
-) -> bool:
-    """A treasury may confirm an earlier payment late, or one payment after it has returned another."""
-    follows_payment = len(messages) > 1 and messages[-2]["template"] in PAYMENT_MESSAGE_TEMPLATES - {
-        "payment-confirmed"
-    }
-    return follows_payment and given["payments"][-1]["paid_on"] is not None
+def _may_end_with_confirmation(messages: list[ApplicantMessageResponse], last_paid_on: str | None) -> bool:
+    """It must be that of the last payment. A treasury may confirm an earlier one late, or after it has returned another."""
+    previous = messages[-2]["template"] if len(messages) > 1 else None
+    return previous in PAYMENT_MESSAGE_TEMPLATES - {"payment-confirmed"} and last_paid_on is not None
 
 
 def find_document_of_headline(

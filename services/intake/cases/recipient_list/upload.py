@@ -105,7 +105,7 @@ class RecipientListUpload(RecipientListImport):
                 raise ListNamesUploader
             repeated += (place for place, row in enumerate(rows, number * RECIPIENTS_PER_BATCH) if row.repeated)
             if comparison:
-                unconfirmed = {row.number: row.name for row in rows if row.number not in self.confirmed_iins}
+                unconfirmed = {str(row.number): row.name for row in rows if row.number not in self.confirmed_iins}
                 await comparison.compare_with_accounts(await self.by.begin_unit_of_work(), unconfirmed)
         if comparison:
             await self._finish_comparing_names(comparison, rows_path)
