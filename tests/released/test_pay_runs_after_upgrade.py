@@ -8,9 +8,8 @@ from reglament.client.verify import Verification
 from tests.benchmarks.benefit_office import COMMISSION_API, MCI_TENGE, PROCEDURE, PROVIDER, run_office, write_act
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.releases import CHECKOUT, extract_release
-from tests.released.test_prepared_upgrade import query
 from tests.support.agencies import add_agency
-from tests.support.earlier_release import EMBEDDED_DEMO, run_command
+from tests.support.earlier_release import EMBEDDED_DEMO, query, run_command
 from tests.support.waiting import eventually
 
 pytestmark = [pytest.mark.server, pytest.mark.exhaustive]

@@ -3,19 +3,15 @@
 import json
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
 from uuid import UUID
 
 import pytest
 
-from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.provision import get_database_name
-from deploy.postgres.session import open_session
 from reglament.client.client import Answered, Client
 from reglament.client.verify import Verification
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.releases import CHECKOUT, extract_release
-from tests.support.earlier_release import EMBEDDED_DEMO, restore_released_backup, run_command, serve
+from tests.support.earlier_release import EMBEDDED_DEMO, query, restore_released_backup, run_command, serve
 from tests.support.waiting import eventually
 
 pytestmark = [pytest.mark.server, pytest.mark.exhaustive]
@@ -24,11 +20,6 @@ OLD_COMMIT = "64a31c42"
 AFTER_RETENTION = "2026-05-21T10:00:00+05:00"
 PREPARED_TABLE_IDS_SQL = "select array(select oid from pg_class where relkind = 'r' and relname ~ '^prepared_')"
 COUNT_LIVE_TABLES_SQL = "select count(*) from pg_class join public.views on name = relname where oid = any($1)"
-
-
-async def query(home: Path, service: str, statement: str, *values: object) -> Any:
-    async with open_session(EmbeddedPostgres(home).build_database_dsn(get_database_name(service))) as connection:
-        return await connection.fetchval(statement, *values)
 
 
 async def erase_any(operator: Client, persons: list[UUID]) -> UUID:

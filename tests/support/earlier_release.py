@@ -6,9 +6,13 @@ from asyncio.subprocess import DEVNULL
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
+from typing import Any
 
 import httpx
 
+from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.provision import get_database_name
+from deploy.postgres.session import open_session
 from reglament.client.client import Client
 from reglament.storage.home import InstallationHome
 from tests.benchmarks.processes import start_process
@@ -24,6 +28,11 @@ async def run_command(release: Path, home: Path, *arguments: str | Path, exit_co
         output = (await process.stdout.read()).decode()
         assert await process.wait() in exit_codes, output
     return output
+
+
+async def query(home: Path, service: str, statement: str, *values: object) -> Any:
+    async with open_session(EmbeddedPostgres(home).build_database_dsn(get_database_name(service))) as connection:
+        return await connection.fetchval(statement, *values)
 
 
 async def restore_released_backup(commit: str, release: Path, home: Path) -> None:
