@@ -83,7 +83,7 @@ PROCEDURAL_REFUSALS = {
     "reduction-awaits-revocation", "household-differs-from-rows", "new-total-not-confirmed", "reduction-not-announced",
     "reduction-not-heard-yet", "stated-sum-would-be-replaced", "lower-sum-not-announced", "sum-changed",
     "sum-differs-from-vote", "amount-printed", "sum-not-calculated", "index-applies-to-whole-benefit",
-    "notice-not-delivered-yet",
+    "notice-not-delivered-yet", "objection-not-answered",
 }  # fmt: skip
 """These concern the form, the hearing or the official, of which the model knows nothing."""
 

@@ -64,7 +64,7 @@ class Decider:
         if before and sum(decision.sums.values()) < max(promised, sum(before.sums.values())):
             most = law.MAX_MCI_BY_BENEFIT.get(decision.what)
             is_highest = most is None or decision.count >= most + self.chain.added_mci
-            if before.what == decision.what and is_highest and not body.get("departure_sum"):
+            if before.what == decision.what and is_highest and not (body.get("departure_sum") and decision.sums):
                 self._keep_higher_sums(decision, before, promised)
             elif sum(decision.sums.values()) < promised:
                 raise Objection("a successor cannot give less")

@@ -57,9 +57,12 @@ async def calculate_benefit_of_case(
         scheduled = calculate_scheduled_benefit(case, proposal, calculator, first, covered, stated, advice)
         if not stated and await _has_member_moved_for_year(work, case, proposal, earlier_grants):
             scheduled = replace_schedule(scheduled, ())
-        if stated or not case.registered.held:
+        if not case.registered.held or (
+            stated and scheduled.schedule
+        ):  # No stated sum can make up for having no month.
             return scheduled
-        return await _keep_held_sum(work, case, scheduled, is_highest=_reaches_ceiling(proposal, calculator, first))
+        is_highest = bool(stated) or _reaches_ceiling(proposal, calculator, first)
+        return await _keep_held_sum(work, case, scheduled, is_highest=is_highest)
     equal = _calculate_equal_payments(case, proposal, earlier_grants, day, people, entered, work.now)
     is_highest = Decimal(proposal.count) >= gives.get_benefit(proposal.what).max_amount
     return await _keep_held_sum(work, case, equal, is_highest=is_highest)

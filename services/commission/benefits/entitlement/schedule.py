@@ -40,11 +40,15 @@ def calculate_scheduled_benefit(
     Raises one of `CALCULATION_OBSTACLES`.
     """
     definition = get_benefit_definition(case.procedure, proposal)
-    payments = (
-        _state_payments(case, definition, calculator, first, stated)
-        if stated
-        else calculate_payments(case, proposal, calculator, first, advice)
-    )
+    months = calculator.list_payment_months(definition, first) if case.registered.held and covered else None
+    if (
+        isinstance(months, list) and set(months) <= covered
+    ):  # A successor cannot be refused, so no formula may block it.
+        payments = []
+    elif stated:
+        payments = _state_payments(case, definition, calculator, first, stated)
+    else:
+        payments = calculate_payments(case, proposal, calculator, first, advice)
     payments = select_payable_months(case, definition, payments, covered)
     if definition.up_to and definition.amount is not None and not stated:
         most = max((Decimal(payment.sum) for payment in payments), default=Decimal(0))

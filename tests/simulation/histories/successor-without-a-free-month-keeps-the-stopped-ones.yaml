@@ -1,0 +1,15 @@
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, project.title: A}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: complain, by: applicant, at: intake A}
+- {do: stop-payments, at: benefit A, enter: {ground: moved-away, since: day-30}}
+- {do: satisfy-complaint, at: intake A}
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, project.title: B}, name: B}
+- {do: file-report, at: expertise B}
+- {do: grant-service, at: commission B}
+- {do: notify, at: notification B}
+- {do: file-report, at: expertise A2, enter: {answers.income: '400000'}}
+- {do: grant-departing, at: commission A2, enter: {departure_sum: '100'}}
+- {do: notify, at: notification A2}
+- {do: draw-pay-list, at: payments}
