@@ -57,9 +57,8 @@ async def calculate_benefit_of_case(
         scheduled = calculate_scheduled_benefit(case, proposal, calculator, first, covered, stated, advice)
         if not stated and await _has_member_moved_for_year(work, case, proposal, earlier_grants):
             scheduled = replace_schedule(scheduled, ())
-        if not case.registered.held or (
-            stated and scheduled.schedule
-        ):  # No stated sum can make up for having no month.
+        pays_stated_sum = stated and scheduled.schedule
+        if pays_stated_sum or not case.registered.held:
             return scheduled
         is_highest = bool(stated) or _reaches_ceiling(proposal, calculator, first)
         return await _keep_held_sum(work, case, scheduled, is_highest=is_highest)

@@ -40,10 +40,7 @@ def calculate_scheduled_benefit(
     Raises one of `CALCULATION_OBSTACLES`.
     """
     definition = get_benefit_definition(case.procedure, proposal)
-    months = calculator.list_payment_months(definition, first) if case.registered.held and covered else None
-    if (
-        isinstance(months, list) and set(months) <= covered
-    ):  # A successor cannot be refused, so no formula may block it.
+    if _is_successor_without_free_month(case, definition, calculator, first, covered):
         payments = []
     elif stated:
         payments = _state_payments(case, definition, calculator, first, stated)
@@ -58,6 +55,14 @@ def calculate_scheduled_benefit(
         what=proposal.what, count=proposal.count, sum="0.00", total="0.00", first=first, every=definition.every
     )
     return replace_schedule(unpaid, payments)
+
+
+def _is_successor_without_free_month(
+    case: Case, definition: BenefitDefinition, calculator: Calculator, first: date, covered: Set[date]
+) -> bool:
+    """It cannot be refused, so a failing formula must not block it."""
+    months = calculator.list_payment_months(definition, first) if case.registered.held and covered else None
+    return isinstance(months, list) and set(months) <= covered
 
 
 def _state_payments(
