@@ -30,6 +30,10 @@ x-ours: &ours
     retries: 3
   deploy: {resources: {limits: {cpus: "1", memory: 1G}}}
 
+# A quarter of the default weight, so that pages go first when the cores are full.
+x-background: &background
+  cpu_shares: 256
+
 x-once: &once
   <<: *ours
   restart: on-failure
@@ -137,7 +141,7 @@ services:
       provision: {condition: service_completed_successfully}
 
   intake-worker:
-    <<: *ours
+    <<: [*ours, *background]
     command: [process, worker, intake]
     environment: {<<: [*surroundings, *database, *broker], LISTEN: "${INTAKE_WORKER_LISTEN:-0.0.0.0:8000}"}
     secrets: [postgres-intake, postgres-demonstration, kafka-intake, secret, signing-key.pub]
@@ -153,7 +157,7 @@ services:
     depends_on: *provisioned
 
   expertise-worker:
-    <<: *ours
+    <<: [*ours, *background]
     command: [process, worker, expertise]
     environment: {<<: [*surroundings, *database, *broker], LISTEN: "${EXPERTISE_WORKER_LISTEN:-0.0.0.0:8000}"}
     secrets: [postgres-expertise, postgres-demonstration, kafka-expertise, secret, signing-key.pub]
@@ -167,7 +171,7 @@ services:
     depends_on: *provisioned
 
   commission-worker:
-    <<: *ours
+    <<: [*ours, *background]
     command: [process, worker, commission]
     environment: {<<: [*surroundings, *database, *broker], LISTEN: "${COMMISSION_WORKER_LISTEN:-0.0.0.0:8000}"}
     secrets: [postgres-commission, postgres-demonstration, kafka-commission, secret, signing-key.pub]
@@ -181,7 +185,7 @@ services:
     depends_on: *provisioned
 
   notification-worker:
-    <<: *ours
+    <<: [*ours, *background]
     command: [process, worker, notification]
     environment: {<<: [*surroundings, *database, *broker, *mail], LISTEN: "${NOTIFICATION_WORKER_LISTEN:-0.0.0.0:8000}"}
     secrets: [postgres-notification, postgres-demonstration, kafka-notification, smtp-password, sms-password, secret, signing-key.pub]
@@ -195,7 +199,7 @@ services:
     depends_on: *provisioned
 
   scoring-worker:
-    <<: *ours
+    <<: [*ours, *background]
     command: [process, worker, scoring]
     environment: {<<: [*surroundings, *database, *broker], LISTEN: "${SCORING_WORKER_LISTEN:-0.0.0.0:8000}"}
     secrets: [postgres-scoring, postgres-demonstration, kafka-scoring, secret, signing-key.pub]
@@ -232,7 +236,7 @@ services:
 
   # Runs one `reglament backup` or `reglament restore`. Only this container sees the home folder, so it runs as its owner.
   maintenance:
-    <<: *once
+    <<: [*once, *background]
     profiles: [maintenance]
     restart: "no"
     user: ${HOME_OWNER:-1000:1000}

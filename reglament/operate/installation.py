@@ -127,9 +127,11 @@ def backup(
     """Back up every service's database and the key vault to a folder. The installation may be running."""
     from reglament.storage.backup import create_backup
     from reglament.storage.backup_rotation import create_backup_and_delete_oldest
+    from shared.kernel.runtime.priority import lower_process_priority
 
     if keep and service:
         raise typer.BadParameter("only full backups are rotated; leave out --service", param_hint="--keep")
+    lower_process_priority()
     files = run_async_or_exit_on_error(
         create_backup_and_delete_oldest(find_data_folder(), to, keep, encrypt_to or ())
         if keep
@@ -197,7 +199,9 @@ def prepare_upgrade(
 ) -> None:
     """Build this release's read models while the earlier release serves, so that the upgrade's stop is short."""
     from reglament.embedded import upgrade
+    from shared.kernel.runtime.priority import lower_process_priority
 
+    lower_process_priority()
     report = run_async_or_exit_on_error(upgrade.prepare_upgrade(find_data_folder(), discard=discard), "Connecting")
     print_result(report, as_json, lambda t: "Nothing is prepared now." if discard else upgrade.format_report(t))
 

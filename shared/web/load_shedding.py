@@ -21,6 +21,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from shared.kernel.runtime.priority import take_precedence
 from shared.refusal import ServiceOverloaded
 from shared.telemetry.log import log
 from shared.telemetry.metrics import LOAD_SHED_REQUESTS_COUNTER, QUEUED_REQUESTS
@@ -117,7 +118,8 @@ class LoadSheddingMiddleware:
             self._release_request_slot(ticket)
             await send(message)
 
-        await self.app(scope, receive_and_track_request_body, send_and_release_request_slot)
+        with take_precedence():
+            await self.app(scope, receive_and_track_request_body, send_and_release_request_slot)
 
     @property
     def _has_free_request_slot(self) -> bool:

@@ -14,6 +14,7 @@ from typing import Annotated
 from fastapi import Query, Request, Response
 
 from shared.kernel.node import ServiceNode
+from shared.kernel.runtime.priority import waive_precedence
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.read_scope import get_read_scope
 from shared.kernel.store.read_your_writes import has_reached_stream_version
@@ -57,6 +58,7 @@ async def _wait_until(store: EventStore, has_arrived: Callable[[], Awaitable[boo
     try:
         async with asyncio.timeout_at(deadline):
             while not await has_arrived():
+                waive_precedence()
                 # Poll too: another process may commit without a notification.
                 await wait_for_wakeup(wakeup, POLL_INTERVAL_SECONDS)
                 wakeup.clear()

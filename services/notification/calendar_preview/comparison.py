@@ -1,6 +1,5 @@
 """Calculates the running deadlines of cases with two calendars, and finds those that differ."""
 
-import asyncio
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 from uuid import UUID
@@ -15,6 +14,7 @@ from shared.case.loading import build_case
 from shared.case.projections import load_projection_context
 from shared.kernel.commands.cache import BYPASS_CACHE
 from shared.kernel.node import ServiceNode
+from shared.kernel.runtime.priority import give_way
 from shared.kernel.store.event_store import EventRow
 from shared.texts.languages import Language
 
@@ -35,7 +35,7 @@ async def find_moved_deadlines(
         for row in rows:
             rows_by_case.setdefault(row["subject"], []).append(row)
         for subject, own in rows_by_case.items():
-            await asyncio.sleep(0)  # let requests run in between
+            await give_way()
             deadlines = []
             for amendments in calendars:
                 with assume_amendments(amendments):

@@ -20,7 +20,7 @@ async def iter_releasing_chunks(work: UnitOfWork, items: Sequence[ItemT]) -> Asy
     The work remains one commit with all its version checks. Keep only ids and values beyond a chunk. A later load
     returns a new object, which includes the queued events.
     """
-    work.is_bulk = True
+    work.is_bulk, work.item_count = True, max(work.item_count, len(items))
     for chunk in split_into_chunks(items):
         kept = work.list_loaded_names()
         yield chunk

@@ -4,7 +4,6 @@ Handlers load aggregates, decide and save. The service's `publish` function tran
 integration events, which are written in the same transaction.
 """
 
-import asyncio
 import json
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence, Set
 from copy import deepcopy
@@ -25,6 +24,7 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent, EventRegist
 from shared.kernel.commands.idempotency import IdempotencyKey, read_events_unless_duplicate_command
 from shared.kernel.commands.snapshot import AggregateSnapshot
 from shared.kernel.commands.stored_snapshots import MIN_REPLAYED_EVENTS, NO_SNAPSHOTS, SealedSnapshot, SnapshotStore
+from shared.kernel.runtime.priority import give_way
 from shared.kernel.store import documents
 from shared.kernel.store.event_store import (
     Conflict,
@@ -113,8 +113,9 @@ class UnitOfWork:
     - `loaded_subjects`: objects built from integration events, such as cases, keyed by id.
     - `read_scope`: what this request's other reads and dry runs have loaded. With it, nothing can be committed.
     - `checks_before_release`: checks that need the loaded cases, and so cannot wait for the end of work in chunks.
-    - `is_bulk`: the work covers many cases. It lets other requests run before each load, because a page needs dozens of
-      turns of the event loop. Only such work uses stored snapshots, because they cost a query.
+    - `is_bulk`: the work covers many cases. It gives way to requests before each load. Only such work uses stored
+      snapshots, because they cost a query.
+    - `item_count`: how many items bulk work has.
     """
 
     store: EventStore
@@ -131,6 +132,7 @@ class UnitOfWork:
     pending_rows: list[NewEventRow] = field(default_factory=list)
     checks_before_release: list[Callable[[], Awaitable[None]]] = field(default_factory=list)
     is_bulk: bool = False
+    item_count: int = 0
     _released: set[str] = field(default_factory=set)
     _adopted_versions: dict[str, int] = field(default_factory=dict)
     _rows_before_rehearsal: Sequence[NewEventRow] = ()
@@ -155,7 +157,7 @@ class UnitOfWork:
     async def find_aggregate(self, cls: type[AggregateT], stream: str) -> AggregateT | None:
         """Return the aggregate of this stream, or None if the stream has no events."""
         if self.is_bulk:
-            await asyncio.sleep(0)
+            await give_way(self.item_count)
         if stream in self._aggregates:
             return cast("AggregateT | None", self._aggregates[stream])
         if stream not in self._prefetched:
@@ -305,7 +307,7 @@ class UnitOfWork:
     async def load_events_to_observe(self, subject: str) -> list[EventRow]:
         """Return the events for an entry of `loaded_subjects`. After its release, they include the queued ones."""
         if self.is_bulk:
-            await asyncio.sleep(0)
+            await give_way(self.item_count)
         rows = await self.load_events(subject)
         if subject in self._released:
             return self._add_queued_rows(self._get_integration_event_stream_name(subject), rows)

@@ -12,6 +12,7 @@ from shared.kernel.commands.cache import BYPASS_CACHE
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.projections.fold import JsonRows
 from shared.kernel.projections.projection import ProjectionInput, Projector, load_projection_contexts
+from shared.kernel.runtime.priority import give_way
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
 from shared.progress import LOG_INTERVAL_SECONDS, track_progress
 from shared.telemetry.log import log
@@ -86,6 +87,7 @@ async def compute_chunk(group: Sequence[Projector], subjects: Sequence[str]) -> 
     contexts = await load_projection_contexts(group, relevant)
     computed = []
     for projector, events in zip(group, relevant, strict=True):
+        await give_way()
         source = ProjectionInput(events, contexts[projector.projection.prepare])
         computed.append(ComputedRows(projector, *await projector.compute_read_model_rows(source)))
     return computed

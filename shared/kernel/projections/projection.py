@@ -5,7 +5,6 @@ A read model can be dropped at any time and rebuilt from the service's own event
 Why: docs/decisions/0006-keep-read-models-in-a-separate-schema.md
 """
 
-import asyncio
 import hashlib
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass
@@ -16,6 +15,7 @@ from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.projections.fold import EventsToRowsFunction, JsonRows, compute_read_model_rows_from_events
 from shared.kernel.projections.shortcut import RowsUpdate
 from shared.kernel.projections.totals import Totals
+from shared.kernel.runtime.priority import give_way
 from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER, EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
@@ -173,7 +173,7 @@ class Projector:
         json_rows: JsonRows = []
         holds: list[EventHoldBackRequest] = []
         for subject, rows in sorted(fold_input.events_by_subject.items()):
-            await asyncio.sleep(0)  # folding many subjects takes seconds, so let other tasks run
+            await give_way(len(fold_input.events_by_subject))
             subject_rows, hold = compute_read_model_rows_from_events(
                 self.projection.name, self.projection.fold, subject, rows, fold_input.context
             )

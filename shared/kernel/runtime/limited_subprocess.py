@@ -22,11 +22,10 @@ from pathlib import Path
 from threading import Thread
 from typing import Any, NamedTuple
 
+from shared.kernel.runtime.priority import lower_process_priority
 from shared.telemetry.log import describe_failure, log
 
 PROJECT_ROOT = Path(__file__).parents[3]
-SUBPROCESS_NICE_INCREMENT = 10
-"""Lowers the subprocess's CPU priority, so that HTTP requests are served first."""
 RESOURCE_LIMIT_EXIT_CODES = -signal.SIGXCPU, -signal.SIGABRT
 """Exit codes of a subprocess that hit the CPU limit, or hit the memory limit inside native code."""
 MAX_SUBPROCESS_MESSAGE_BYTES = 1_000_000
@@ -99,7 +98,7 @@ async def _read_subprocess_messages(process: Process, on_message: SubprocessMess
 
 
 def main(memory: str, seconds: str) -> None:
-    os.nice(SUBPROCESS_NICE_INCREMENT)
+    lower_process_priority()
     job: partial[None] = pickle.load(sys.stdin.buffer)  # noqa: S301 - only the parent process writes to this pipe
     Thread(target=_exit_with_parent, daemon=True).start()
     resource.setrlimit(resource.RLIMIT_AS, (int(memory), int(memory)))

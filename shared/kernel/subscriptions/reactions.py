@@ -15,6 +15,7 @@ from uuid import UUID
 from shared.kernel.commands import chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.postgres.pool import DbConnection
+from shared.kernel.runtime.priority import give_way
 from shared.kernel.store.event_store import (
     INTEGRATION_EVENTS_FILTER,
     Conflict,
@@ -227,6 +228,7 @@ async def _iter_with_loaded_subjects(
     if len(subjects) <= chunks.MAX_CASES_IN_MEMORY:
         await work.prefetch_events(subjects)
         for row in rows:
+            await give_way(len(subjects))
             yield row
         return
     async for chunk in chunks.iter_releasing_chunks(work, rows):

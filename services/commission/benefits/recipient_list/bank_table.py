@@ -4,7 +4,6 @@ The first sheet holds only payments, because programs that import it treat every
 payment codes are on the second sheet. A third lists the payments in cash, if there are any, with room for signatures.
 """
 
-import asyncio
 from collections import Counter, defaultdict
 from collections.abc import AsyncIterable, AsyncIterator, Iterable, Iterator, Mapping
 from contextlib import closing
@@ -30,6 +29,7 @@ from shared.case.money.banks import (
 )
 from shared.identity.number import is_bin
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.runtime.priority import give_way
 from shared.tables.xlsx import XLSX_MEDIA_TYPE, new_workbook, set_column_widths, write_row
 from shared.tables.xlsx_stream import AMOUNT_FORMAT, StreamedCellValue, StreamingXlsxWriter
 from shared.texts.languages import Language
@@ -102,13 +102,13 @@ async def stream_bank_spreadsheet(
             if cash_rows:
                 stream.hold_rows(table.cash_sheet, cash_rows)
             yield stream.append_rows(rows)
-            await asyncio.sleep(0)
+            await give_way()
         table.write_totals_per_bank_sheet()
         if cash_totals := table.list_cash_total_rows():
             stream.hold_rows(table.cash_sheet, cash_totals)
         for chunk in stream.iter_last_bytes():
             yield chunk
-            await asyncio.sleep(0)
+            await give_way()
 
 
 class _BankWorkbookBuilder:

@@ -1,7 +1,6 @@
 """Computes all entries of one subject from its events. It has no side effects."""
 
-import asyncio
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterator
 from decimal import Decimal
 from typing import Any, NamedTuple
 from uuid import UUID, uuid5
@@ -26,6 +25,7 @@ from services.commission.payments.journal.sources import Sources
 from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.case.case import Case
 from shared.kernel.projections.fold import JsonRows, compute_read_model_rows_from_events
+from shared.kernel.runtime.priority import give_way
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
@@ -53,10 +53,10 @@ class Folded(NamedTuple):
                 yield row.pop("subject"), ENTRY_ADAPTER.validate_python(row)
 
 
-async def fold_subjects(sources: Sources, subjects: Iterable[str]) -> Folded:
+async def fold_subjects(sources: Sources, subjects: Collection[str]) -> Folded:
     folded = Folded([], [], [])
     for subject in sorted(subjects):
-        await asyncio.sleep(0)  # let requests run in between
+        await give_way(len(subjects))
         rows = sources.list_rows(subject) or [
             row for application in sources.applications[subject][1:] for row in sources.case_rows[application]
         ]

@@ -1,6 +1,5 @@
 """Compares the journal with records that it is not computed from: the budgets, the payment orders and the register."""
 
-import asyncio
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
@@ -41,6 +40,7 @@ from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.kernel.commands.stored_snapshots import NO_SNAPSHOTS
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
+from shared.kernel.runtime.priority import give_way
 from shared.kernel.store.event_store import READ_STREAM_SQL, EventRow
 from shared.refusal import NotFound
 
@@ -107,7 +107,7 @@ async def _replay_budget(
     """Return the budget without what it reserves for the applications `left_out`."""
     keys, budget = await node.vault.load_keys([derive_provider_encryption_key_id(provider)]), None
     for row in rows:
-        await asyncio.sleep(0)  # let requests run in between
+        await give_way()
         event: Any = parse_event(node.service.event_registry, keys, YearlyBudget, row)
         before = budget.reserved if budget else ZERO
         budget = event.mutate(budget)

@@ -12,6 +12,7 @@ from openpyxl.worksheet.worksheet import Worksheet
 from services.commission.payments.journal.entries import Entry, Total
 from services.commission.payments.journal.schemas import JournalEntry, StatementFigures, YearlyStatement
 from services.commission.payments.journal.statement import COLUMN_FIGURES, StatementScope, build_statement
+from shared.kernel.runtime.priority import give_way
 from shared.tables.xlsx import new_workbook, set_column_widths, write_row
 from shared.tables.xlsx_stream import AMOUNT_FORMAT, StreamedCellValue, StreamingXlsxWriter
 from shared.texts.languages import Language
@@ -52,6 +53,7 @@ async def stream_workbook(
             for one in stored:
                 month = one.day.replace(day=1)
                 sums[one.year, one.is_budgeted, month, one.procedure, one.edition, one.benefit, one.kind] += one.sum
+            await give_way()
             yield stream.append_rows(_list_cells(entry, language) for entry in described)
         totals = [Total._make((*key, amount)) for key, amount in sums.items() if amount]
         statement = await build_statement(scope, totals, language)

@@ -1,6 +1,5 @@
 """Builds the payment order for a paid list of recipients. Its line numbers match the rows of the spreadsheet for the bank."""
 
-import asyncio
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Collection, Sequence
@@ -21,6 +20,7 @@ from shared.case.money.payment_orders import find_payment_order_of_case
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.people import ListedPerson, PeopleProposed, PersonStruck, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.runtime.priority import give_way
 from shared.refusal import NotFound
 
 COUNT_PAYABLE_PEOPLE_SQL = """select jsonb_array_length((data::jsonb -> 'granted') - $2::text[]) as people from events
@@ -50,7 +50,7 @@ class RecipientListOrderLineSource:
         for part in sorted(
             {bisect_left(self.last_lines, number) + 1 for number in numbers if number not in self.entries}
         ):
-            await asyncio.sleep(0)  # yield to other tasks
+            await give_way(len(numbers))
             people = [p for p in await load_payable_people(self.work, self.case, part) if not self.payment.is_held(p)]
             for number, person in enumerate(people, self.last_lines[part - 1] - len(people) + 1):
                 self.entries[number] = self._build_recipient_list_entry(part, person)

@@ -5,7 +5,7 @@ including those after the current batch. So while the feed catches up with old c
 """
 
 import asyncio
-from collections.abc import Iterable, Mapping, Sequence, Set
+from collections.abc import Mapping, Sequence, Set
 from concurrent.futures import ProcessPoolExecutor
 
 from services.intake.agencies.feed import projections
@@ -27,6 +27,7 @@ from shared.kernel.commands.chunks import split_into_chunks
 from shared.kernel.projections.fold import start_worker_process_pool
 from shared.kernel.projections.shortcut import leave_to_fold_on_error
 from shared.kernel.runtime.cores import count_usable_cores
+from shared.kernel.runtime.priority import give_way
 from shared.kernel.sequential_read_model import trace_recent_events
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore, EventStorePosition
 from shared.kernel.store.read_sql import READ_EVENTS_BY_SUBJECT_SQL, SELECT_EVENTS_SQL
@@ -155,11 +156,11 @@ async def find_position_of_newest_feed_input_event(store: EventStore) -> EventSt
 
 
 async def compute_feed_rows_in_this_process(
-    tasks: Iterable[FeedRowsComputationInput], context: ProjectionContext
+    tasks: Sequence[FeedRowsComputationInput], context: ProjectionContext
 ) -> list[FeedRowsResult]:
     results = []
     for task in tasks:
-        await asyncio.sleep(0)  # let requests run in between
+        await give_way(len(tasks))
         results.append(compute_subject_feed_rows(task, context))
     return results
 

@@ -26,6 +26,7 @@ from services.intake.cases.recipient_list.refusals import ListNamesUploader
 from services.intake.identity.account.known_names import SubmittedNameChecker
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.runtime.priority import give_way
 from shared.tables.check import TableHasInvalidRows, iter_row_batches
 from shared.tables.check_process import validate_table_in_subprocess
 from shared.tables.people import reject_names_differing_from_stored
@@ -100,7 +101,7 @@ class RecipientListUpload(RecipientListImport):
         """
         comparison, repeated = await self._begin_comparing_names(), list[int]()
         for number, rows in enumerate(iter_row_batches(read_validated_people(rows_path), RECIPIENTS_PER_BATCH)):
-            await asyncio.sleep(0)
+            await give_way()
             if any(self.by.actor_context.identity.has_iin(row.number) for row in rows):
                 raise ListNamesUploader
             repeated += (place for place, row in enumerate(rows, number * RECIPIENTS_PER_BATCH) if row.repeated)

@@ -1,6 +1,5 @@
 """Checks rows against their procedures, each other and all that is stored. Nothing is written here."""
 
-import asyncio
 from collections import Counter, defaultdict
 from collections.abc import AsyncIterator, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
@@ -27,6 +26,7 @@ from shared.contracts.takeover import OldGrant
 from shared.identity.names import can_be_same_person
 from shared.identity.number import compute_check_digit, is_bin
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.runtime.priority import give_way
 from shared.procedure.calculator import Calculator
 from shared.procedure.editions import PublishedEdition
 from shared.procedure.figures import OperatorEnteredReferenceAmounts
@@ -100,7 +100,7 @@ class RowChecker:
         await self._prefetch(batch)
         checked = []
         for keyed in batch:
-            await asyncio.sleep(0)  # let requests run in between
+            await give_way(len(batch))
             checked.append(await self._check_row(keyed))
         return checked
 

@@ -22,6 +22,7 @@ from services.intake.offices.register.schemas import RegisterRow, build_register
 from shared.case.people.read_access import CasePart
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.runtime.priority import give_way
 from shared.kernel.store.event_store import EventRow
 from shared.tables.xlsx import XLSX_MEDIA_TYPE, new_list_workbook
 from shared.tables.xlsx_stream import StreamedCellValue, StreamingXlsxWriter
@@ -98,6 +99,7 @@ async def _stream_workbook(
     with closing(StreamingXlsxWriter(_build_empty_workbook(layout, len(applications), language))) as stream:
         for start in range(0, len(applications), EXPORTED_ROWS_PER_BATCH):
             rows = await fetch_rows_by_id(work.store, table, applications[start : start + EXPORTED_ROWS_PER_BATCH])
+            await give_way()
             yield stream.append_rows(await layout.build_cells(work, reader, rows, language))
         yield stream.finish()
 
