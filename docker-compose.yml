@@ -212,6 +212,11 @@ services:
       <<: *surroundings
       LISTEN: ${PORTAL_API_LISTEN:-0.0.0.0:8000}
       PORTAL_INTERFACE: ${PORTAL_INTERFACE:-http://front:8000}
+      PORTAL_UPSTREAM_INTAKE: ${INTAKE_API_URLS:-http://intake-api:8000}
+      PORTAL_UPSTREAM_EXPERTISE: ${EXPERTISE_API_URLS:-http://expertise-api:8000}
+      PORTAL_UPSTREAM_COMMISSION: ${COMMISSION_API_URLS:-http://commission-api:8000}
+      PORTAL_UPSTREAM_NOTIFICATION: ${NOTIFICATION_API_URLS:-http://notification-api:8000}
+      PORTAL_UPSTREAM_SCORING: ${SCORING_API_URLS:-http://scoring-api:8000}
       TRACE_VIEWER: ${TRACE_VIEWER:-}
     secrets: [portal-secret]
     depends_on: {}  # its pages are reached only through the gateway (`door`), so it need not wait for it

@@ -19,7 +19,7 @@ from deploy.postgres.requirements import CONNECTION_ERRORS, check_postgres_requi
 from deploy.requirements import RequirementsNotMet, enforce_requirements
 from reglament.foreground import stop_on_sigterm
 from reglament.gateway.cors import add_cors
-from reglament.gateway.proxies import ServiceProxies, read_upstream_urls
+from reglament.gateway.proxies import ServiceProxies, read_portal_upstream_urls, read_upstream_urls
 from reglament.gateway.router import PrefixRouter
 from reglament.http_server import bind_socket, serve_app
 from reglament.interpreter import tune_interpreter_after_startup
@@ -195,10 +195,11 @@ async def run_gateway(settings: Settings) -> None:
 
 
 async def run_portal(settings: Settings) -> None:
-    """Serve the portal's pages. The portal calls the APIs through the gateway, like any other client."""
+    """Serve the portal's pages. The portal uses only the public APIs, like any other client."""
+    from reglament.gateway.direct_reads import DirectReadTransport
     from services.portal.http_client import create_http_client
 
-    async with create_http_client(settings.portal_interface) as http:
+    async with create_http_client(settings.portal_interface, DirectReadTransport(read_portal_upstream_urls())) as http:
         answering = build_portal_app(http, settings.load_key("portal-secret", str))
         await _serve_http(
             settings, PrefixRouter(dict.fromkeys(HEALTH_AND_METRICS_PATHS, create_health_and_metrics_app()), answering)

@@ -29,14 +29,25 @@ def read_upstream_urls() -> dict[str, UpstreamUrls]:
     found = {s: UpstreamUrls(os.environ.get(f"UPSTREAM_{s.upper()}") or f"http://{s}-api:8000") for s in UPSTREAM_NAMES}
     for service, urls in found.items():
         for url in urls.iter_urls_round_robin():
-            _require_usable_upstream(service, url)
+            _require_usable_upstream(f"UPSTREAM_{service.upper()}", url)
     return found
 
 
-def _require_usable_upstream(service: str, url: str) -> None:
+def read_portal_upstream_urls() -> dict[str, UpstreamUrls]:
+    """Return the URLs of the services that the portal may read without the gateway. Raises ConfigurationError."""
+    found = {}
+    for service in SERVICES:
+        if setting := os.environ.get(variable := f"PORTAL_UPSTREAM_{service.upper()}"):
+            found[service] = UpstreamUrls(setting)
+            for url in found[service].iter_urls_round_robin():
+                _require_usable_upstream(variable, url)
+    return found
+
+
+def _require_usable_upstream(variable: str, url: str) -> None:
     if not is_http_url(url):
         raise ConfigurationError(
-            f"UPSTREAM_{service.upper()}: write http://host:port or https://host:port, with commas between several URLs"
+            f"{variable}: write http://host:port or https://host:port, with commas between several URLs"
         )
     if url.startswith("https:") and (authorities := os.environ.get("SSL_CERT_FILE")):
         try:  # OpenSSL itself ignores a file that it cannot read, and every request would then fail.

@@ -20,10 +20,12 @@ from services.commission.contract.domain import GrantContract, contract_stream_i
 from services.commission.decisions.determination.available_commands import offer_grant_or_refuse_commands
 from services.commission.decisions.reduction.available_commands import offer_to_undo_reductions
 from services.commission.decisions.result.available_commands import offer_result_document_commands
+from services.commission.decisions.result.domain import result_stream_id
 from services.commission.decisions.review.available_commands import (
     offer_recalculation_and_review,
     show_causes_on_grant_forms,
 )
+from services.commission.decisions.review.domain import ReviewLog
 from services.commission.payments.contract.available_commands import offer_contract_money_commands
 from services.commission.payments.demand.available_commands import offer_to_lift_demands
 from services.commission.payments.payment.confirmation_commands import add_confirmation_commands
@@ -65,7 +67,7 @@ async def offer_application_commands(
     work: UnitOfWork, case: Case, caller: Caller, language: Language, *, is_specimen: bool
 ) -> list[CandidateCommand]:
     offers = await offer_command_to_convene_sitting(work, case, caller, language)
-    if scheduled := get_scheduled_sitting_id(case):
+    if (scheduled := get_scheduled_sitting_id(case)) and not _is_protocol_final(case):
         sitting = await work.load_aggregate(Sitting, Sitting.create_id(scheduled))
         offers += await offer_sitting_commands(work, sitting, caller, language, sitting.items[case.application])
     contract = await work.find_aggregate(GrantContract, contract_stream_id(case.application))
@@ -84,6 +86,18 @@ async def offer_application_commands(
     return await add_confirmation_commands(
         work, caller, case.registered.provider, offers, lambda queued: queued.application == case.application, language
     )
+
+
+def list_streams_of_application(application: UUID) -> list[str]:
+    """Return the streams that `offer_application_commands` reads for most cases, so that one query can load them."""
+    builders = (contract_stream_id, result_stream_id, Entitlement.create_id, ReviewLog.create_id)
+    return [build(application) for build in builders]
+
+
+def _is_protocol_final(case: Case) -> bool:
+    """The sitting then has no command for this case, and need not be loaded."""
+    steps = [*case.get_steps_of_kind("sign-protocol"), *case.get_steps_of_kind("approve-protocol")]
+    return bool(steps) and all(case.progress.get_step_completion(step.code) for step in steps)
 
 
 async def _offer_decision_and_benefit_commands(

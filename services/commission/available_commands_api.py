@@ -7,7 +7,11 @@ from zoneinfo import ZoneInfo
 from fastapi import APIRouter, Depends, Query, Request
 
 from services.commission.access import COMMISSION_API_PREFIX, OperatorOrAuditorCaller
-from services.commission.available_commands import offer_application_commands, offer_sitting_commands
+from services.commission.available_commands import (
+    list_streams_of_application,
+    offer_application_commands,
+    offer_sitting_commands,
+)
 from services.commission.benefits.entitlement.household_record import load_household_record
 from services.commission.benefits.stop.other_names import build_iin_name_mismatch_warnings
 from services.commission.body.access import get_local_date_of_body, load_all_deciding_bodies, load_deciding_body
@@ -55,6 +59,7 @@ async def list_application_commands(
     request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage, selection: SelectedCommands
 ) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
+    await work.prefetch_events([str(application)], list_streams_of_application(application))
     case = await load_case(work, application)
     offers = await offer_application_commands(work, case, caller, language, is_specimen=is_demo_installation(request))
     offers = await adapt_commands_to_hearing(

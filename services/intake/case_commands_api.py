@@ -23,15 +23,17 @@ from services.intake.disputes.hearing.available_commands import (
 from services.intake.disputes.revocation.available_commands import list_revocation_commands
 from services.intake.disputes.successor.available_commands import list_commands_to_cancel_refusal
 from services.intake.identity.account.counter_api import list_commands_to_decide_clerk_requests
+from shared.case.conversation import is_anybody_waiting_in_conversation
 from shared.case.eligibility import list_usable_ground_titles
 from shared.case.loading import load_case
+from shared.case.people.parties import is_caller_party_to_case
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.hearing import adapt_commands_to_hearing, has_prefilled_refusal_reasons
 from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.available_commands.selection import SelectedCommands
 from shared.web.available_commands.typed_fields import shows_earlier_answers
 from shared.web.command_execution import get_service_node
-from shared.web.command_request import log_data_access
+from shared.web.command_request import identify_caller, log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
@@ -58,7 +60,11 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["commands"], dependencies=[De
     summary="List the commands available for this application",
 )
 async def list_application_commands(
-    request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage, selection: SelectedCommands
+    request: Request,
+    application: UUID,
+    caller: AnyCaller,
+    language: RequestLanguage,
+    selection: SelectedCommands,
 ) -> list[AvailableCommandResponse]:
     work = await get_service_node(request).begin_unit_of_work()
     # The dry runs load these aggregates.
@@ -67,12 +73,17 @@ async def list_application_commands(
     )
     case = await load_case(work, application)
     grounds = await list_usable_ground_titles(work, case, language) if case.get_steps_of_kind("check") else {}
+    has_conversation = (
+        not selection.is_awaited_conversation_only
+        or is_anybody_waiting_in_conversation(case)
+        or await is_caller_party_to_case(work, identify_caller(request, caller), case)  # Their dry run says so.
+    )
     offers = [
         *await list_commands_to_decide_clerk_requests(work, case, caller),
         *list_available_commands(case, caller, language, grounds),
         *list_hearing_reply_commands(case, caller, work.now, language),
         *list_complaint_commands(case, caller, work.now, language),
-        *list_conversation_commands(case, caller, work.now, language),
+        *(list_conversation_commands(case, caller, work.now, language) if has_conversation else ()),
         *await list_commands_to_ask_agencies(work, case, caller, language),
         *await list_commands_that_undo_mistakes(work, case, caller, language),
         *list_takeover_commands(case),

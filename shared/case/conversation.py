@@ -22,6 +22,15 @@ def is_applicant_message_unanswered(case: Case) -> bool:
     return senders[-1:] == ["applicant"] and not case.is_erased
 
 
+def is_anybody_waiting_in_conversation(case: Case) -> bool:
+    """Return whether the office owes an answer, or the applicant owes a document or an answer to an expert."""
+    to_expert = find_last_message_with_expert(case)
+    is_expert_waiting = to_expert is not None and to_expert.sender == "office"
+    return (
+        is_expert_waiting or is_applicant_message_unanswered(case) or bool(list_documents_awaited_from_applicant(case))
+    )
+
+
 def find_last_message_with_expert(case: Case) -> MessagePosted | None:
     return next((body for _, body in reversed(list_case_messages(case)) if body.with_expert), None)
 

@@ -16,8 +16,9 @@ from aiokafka.errors import KafkaError
 from shared.transport.cluster import CLUSTER_POLL_SECONDS, KafkaCluster, cluster_id
 from shared.transport.workarounds.consumer_health import fetch_task_has_ended, get_last_metadata_refresh_time
 
-METADATA_REFRESH_SECONDS = 5.0
-"""How often a consumer refreshes the cluster's metadata."""
+METADATA_REFRESH_SECONDS = 20.0
+"""How often a consumer refreshes the cluster's metadata. An error refreshes it at once."""
+RECONNECT_SECONDS = 8.0
 
 
 async def wait_until_kafka_consumer_stalls(cluster: KafkaCluster, consumer: AIOKafkaConsumer) -> None:
@@ -29,9 +30,9 @@ async def wait_until_kafka_consumer_stalls(cluster: KafkaCluster, consumer: AIOK
     while not fetch_task_has_ended(consumer):
         await asyncio.sleep(CLUSTER_POLL_SECONDS)
         last_refresh_at = get_last_metadata_refresh_time(consumer)
-        if time.time() - last_refresh_at > 2 * METADATA_REFRESH_SECONDS:
+        if time.time() - last_refresh_at > METADATA_REFRESH_SECONDS + RECONNECT_SECONDS:
             with suppress(KafkaError, OSError):
                 await cluster_id(cluster)
-                await asyncio.sleep(2 * METADATA_REFRESH_SECONDS)
+                await asyncio.sleep(RECONNECT_SECONDS)
                 if get_last_metadata_refresh_time(consumer) == last_refresh_at:
                     return

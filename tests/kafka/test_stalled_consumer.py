@@ -19,8 +19,9 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 @pytest.fixture
 async def consumer(link: KafkaLink, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[AIOKafkaConsumer]:
-    """Yield a consumer that refreshes metadata five times a second and counts as stalled after three seconds."""
+    """Yield a consumer that refreshes metadata five times a second and counts as stalled in under four seconds."""
     monkeypatch.setattr(module, "METADATA_REFRESH_SECONDS", 0.75)
+    monkeypatch.setattr(module, "RECONNECT_SECONDS", 1.5)
     async with AIOKafkaConsumer(
         link.cluster.prefix + "ApplicationAdmitted", **link.cluster.client_options, metadata_max_age_ms=200
     ) as started:
@@ -38,6 +39,7 @@ class TestStalledConsumer:
         self, link: KafkaLink, consumer: AIOKafkaConsumer, closed_port: int, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setattr(module, "METADATA_REFRESH_SECONDS", 0.1)
+        monkeypatch.setattr(module, "RECONNECT_SECONDS", 0.2)
         leave_only_a_dead_broker(consumer, closed_port)
         await asyncio.wait_for(wait_until_kafka_consumer_stalls(link.cluster, consumer), TEST_TIMEOUT_SECONDS)
 
@@ -75,6 +77,7 @@ async def test_consumer_that_a_restart_would_not_help_is_not_stalled(
     has_ended = Mock(side_effect=[False, False, False, True])
     monkeypatch.setattr(module, "CLUSTER_POLL_SECONDS", 0)
     monkeypatch.setattr(module, "METADATA_REFRESH_SECONDS", 0)
+    monkeypatch.setattr(module, "RECONNECT_SECONDS", 0)
     monkeypatch.setattr(module, "fetch_task_has_ended", has_ended)
     monkeypatch.setattr(module, "get_last_metadata_refresh_time", Mock(side_effect=refresh_times))
     monkeypatch.setattr(module, "cluster_id", AsyncMock(side_effect=cluster_error))

@@ -30,10 +30,12 @@ from services.commission.waiting.schemas import CurrentCommissionWork, PendingCo
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.access_log import share_reads
 from shared.pagination import Page
 from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
 from shared.texts.languages import Language
 from shared.web.access import allow_roles
+from shared.web.command_execution import get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading, identify_caller
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
@@ -90,16 +92,17 @@ async def list_current_work(
     Contracts to sign are steps, which the notification service lists. `counts_only` affects only `groups`, and
     `part` selects which reviews are listed.
     """
-    work = await begin_unit_of_work_for_reading(request, caller)
-    groups = [
-        *await load_money_work(work, identify_caller(request, caller), language),
-        *await load_review_work(work, caller, part),
-    ]
-    at_sittings = [await _select_current_tasks(work, own) for own in await _list_tasks_at_sittings(work, caller)]
-    return CurrentCommissionWork(
-        sitting_tasks=await _describe_tasks_at_sittings(work, at_sittings, language),
-        groups=await disclose_work_groups(request, caller, groups, counts_only=counts_only),
-    )
+    async with share_reads(get_service_node(request).store.pool):
+        work = await begin_unit_of_work_for_reading(request, caller)
+        groups = [
+            *await load_money_work(work, identify_caller(request, caller), language),
+            *await load_review_work(work, caller, part),
+        ]
+        at_sittings = [await _select_current_tasks(work, own) for own in await _list_tasks_at_sittings(work, caller)]
+        return CurrentCommissionWork(
+            sitting_tasks=await _describe_tasks_at_sittings(work, at_sittings, language),
+            groups=await disclose_work_groups(request, caller, groups, counts_only=counts_only),
+        )
 
 
 async def _select_current_tasks(work: UnitOfWork, own: OwnTasksAtSitting) -> OwnTasksAtSitting:

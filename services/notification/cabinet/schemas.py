@@ -443,6 +443,12 @@ class ApplicationStateResponse(BaseModel):
     contradictions: list[LegalContradictionResponse]
     has_obligations: bool = Field(False, description="Intake has obligations, demands or voluntary returns to show")
     is_calculated: bool = Field(False, description="The commission service explains its `calculations`")
+    involved_services: list[str] = Field(
+        [],
+        description="The services that may have commands or documents for it. Only the applicant's own GET has it",
+        examples=[["intake", "notification"]],
+        exclude_if=lambda services: not services,
+    )
     how_to_repay: str | None = Field(
         None,
         description="The account and the payment's purpose for a debt. Only the applicant's own GET has it",

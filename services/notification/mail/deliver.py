@@ -26,7 +26,7 @@ async def run_mail_loop(
     sources: Sequence[PendingMailIteratorFactory],
     period: float = POLL_SECONDS,
 ) -> None:
-    await run_delivery_loop(partial(send_pending_mail, node, settings, sources), period)
+    await run_delivery_loop(node, partial(send_pending_mail, node, settings, sources), period)
 
 
 async def send_pending_mail(

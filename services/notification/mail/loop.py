@@ -20,12 +20,15 @@ from shared.case.refusals import UnknownApplication
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import Conflict
+from shared.kernel.subscriptions.notify import sleep_longer_while_idle
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing
 from shared.telemetry.log import log_failure
 from shared.telemetry.spans import mark_span_failed, start_span
 from shared.telemetry.tracing import continue_trace, current_traceparent
 
 POLL_SECONDS = 1.0
+IDLE_POLL_SECONDS = 5.0
+"""The pause while the service commits nothing. A demo has none, because its clock may jump."""
 MAX_BACKOFF_SECONDS = 60.0
 MAX_OUTCOME_DELAY_SECONDS = 1.0
 """How long an outcome waits for the other attempts of its batch."""
@@ -40,7 +43,9 @@ PendingT = TypeVar("PendingT", bound=PendingMessage)
 
 
 async def run_delivery_loop(
-    send_pending: Callable[[datetime, dict[UUID, datetime]], Awaitable[int]], period: float = POLL_SECONDS
+    node: ServiceNode,
+    send_pending: Callable[[datetime, dict[UUID, datetime]], Awaitable[int]],
+    period: float = POLL_SECONDS,
 ) -> None:
     """Send pending messages forever, backing off while the mail server is unavailable."""
     pause = period
@@ -55,7 +60,7 @@ async def run_delivery_loop(
             log_failure("mail-server-away", error, reason=str(error), pause=pause)
             CHANNEL_COUNTERS["email", "server-away"].inc()
             pause = min(2 * pause, MAX_BACKOFF_SECONDS)
-        await asyncio.sleep(pause)
+        await sleep_longer_while_idle(node.store, pause, 0 if node.is_demonstration else IDLE_POLL_SECONDS)
 
 
 class AttemptOutcome(NamedTuple):

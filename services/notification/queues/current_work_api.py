@@ -25,6 +25,7 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
+from shared.kernel.store.access_log import share_reads
 from shared.kernel.store.event_store import EventRow
 from shared.pagination import Cursor, PageSize
 from shared.texts.languages import Language
@@ -70,27 +71,28 @@ async def list_current_work(
     The last day to announce a refusal is given only to somebody who can refuse, if a ground holds or at most one
     working day is left before it.
     """
-    work = await begin_unit_of_work_for_reading(request, caller)
-    tasks = await fetch_task_list(work, caller, part, cursor, limit, only_current=True)
-    if counts_only:
-        tasks = tasks._replace(rows=[], next=None)
-    page = await build_tasks_page(work, tasks, language, with_names=True)
-    grounds = await _describe_grounds(work, tasks.rows, language)
-    for row, task in zip(tasks.rows, page.items, strict=True):
-        task.about = task.about if row["has_own_title"] else None
-        can_refuse = task.kind in REFUSING_STEP_KINDS and caller.has_role(Role(task.role), provider=task.office)
-        if not _is_schedule_shown(row, work.now, can_refuse=can_refuse, has_ground=task.application in grounds):
-            task.refusal_schedule = None
-    await log_data_access(request, caller, {task.application for task in page.items if task.applicant})
-    of_groups: WorkPart = "today" if part == "today" else "late" if part in ("late", "overdue") else "all"
-    hand_overs = await _load_hand_overs(get_service_node(request), work, caller, of_groups, language)
-    return CurrentTasksPage(
-        **dict(page),
-        groups=await disclose_work_groups(request, caller, hand_overs, counts_only=counts_only),
-        grounds=grounds,
-        negative_reports=_describe_negative_reports(tasks.rows, language),
-        sitting_schedules={} if counts_only else await _load_sitting_schedules(work, caller),
-    )
+    async with share_reads(get_service_node(request).store.pool):
+        work = await begin_unit_of_work_for_reading(request, caller)
+        tasks = await fetch_task_list(work, caller, part, cursor, limit, only_current=True)
+        if counts_only:
+            tasks = tasks._replace(rows=[], next=None)
+        page = await build_tasks_page(work, tasks, language, with_names=True)
+        grounds = await _describe_grounds(work, tasks.rows, language)
+        for row, task in zip(tasks.rows, page.items, strict=True):
+            task.about = task.about if row["has_own_title"] else None
+            can_refuse = task.kind in REFUSING_STEP_KINDS and caller.has_role(Role(task.role), provider=task.office)
+            if not _is_schedule_shown(row, work.now, can_refuse=can_refuse, has_ground=task.application in grounds):
+                task.refusal_schedule = None
+        await log_data_access(request, caller, {task.application for task in page.items if task.applicant})
+        of_groups: WorkPart = "today" if part == "today" else "late" if part in ("late", "overdue") else "all"
+        hand_overs = await _load_hand_overs(get_service_node(request), work, caller, of_groups, language)
+        return CurrentTasksPage(
+            **dict(page),
+            groups=await disclose_work_groups(request, caller, hand_overs, counts_only=counts_only),
+            grounds=grounds,
+            negative_reports=_describe_negative_reports(tasks.rows, language),
+            sitting_schedules={} if counts_only else await _load_sitting_schedules(work, caller),
+        )
 
 
 async def _describe_grounds(work: UnitOfWork, rows: Sequence[EventRow], language: Language) -> dict[UUID, list[str]]:

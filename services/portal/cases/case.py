@@ -65,8 +65,9 @@ class _CaseView:
     async def fetch_commands(self, *services: str) -> Commands:
         if not self.shows("case", "messages", "commands"):
             return []
-        part = "due" if self.part == "case" else None
-        return await fetch_case_commands(self.visit, self.application, self.after, services=services, part=part)
+        return await fetch_case_commands(
+            self.visit, self.application, self.after, services=services, is_first_view=self.part == "case"
+        )
 
     async def fetch_documents(self, *services: str, is_needed: bool = False) -> list[PrintableDocumentListItem]:
         """`is_needed` says that a section of the first tab links to a document."""
@@ -76,8 +77,10 @@ class _CaseView:
     def list_services_to_ask(self, state: CaseState) -> list[str]:
         if self.part == "messages":
             return ["intake"]
-        active = state["active_services"] if "active_services" in state and self.part == "case" else None
-        return [service for service in SERVICES_ASKED_AFTER_STATE if active is None or service in active]
+        named = state.get("involved_services")
+        if "active_services" in state and self.part == "case":
+            named = state["active_services"]
+        return [service for service in SERVICES_ASKED_AFTER_STATE if not named or service in named]
 
     async def fetch_notice_channels(self) -> object:
         """Return the channels through which messages reach the applicant, or None if the user may not know them."""

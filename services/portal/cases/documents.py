@@ -2,26 +2,43 @@
 
 import asyncio
 from collections.abc import Collection
+from contextlib import suppress
 from typing import Final
 
 from starlette.responses import Response
 
-from services.portal.api_client import CASE_HANDLING_SERVICES, INTAKE_API_PATH, none_if_unavailable
+from services.portal.api_client import CASE_HANDLING_SERVICES, INTAKE_API_PATH, ApiError, none_if_unavailable
 from services.portal.api_types import PathValue, PrintableDocumentListItem
 from services.portal.document_ids import find_document
 from services.portal.visit import PortalRequestContext
 
 CONTRACTS_PATH = "/api/commission/v1/contracts"
+USUAL_SERVICE_BY_DOCUMENT_KIND = {
+    **dict.fromkeys(("report", "income", "inquiry", "conclusion", "conclusion-copy"), "expertise"),
+    **dict.fromkeys(("decision", "refusal", "protocol", "protocol-annex", "contract", "recalculation"), "commission"),
+    "notice": "notification",
+}
 
 
 async def fetch_case_documents(
     visit: PortalRequestContext, application: PathValue, services: Collection[str] = CASE_HANDLING_SERVICES
 ) -> list[PrintableDocumentListItem]:
     """Collect the documents that this user may print."""
+    return await _add_contract_scans(visit, application, await _fetch_listed_documents(visit, application, services))
+
+
+async def _fetch_listed_documents(
+    visit: PortalRequestContext, application: PathValue, services: Collection[str]
+) -> list[PrintableDocumentListItem]:
     apis = ["cabinet" if name == "notification" and not visit.is_official else name for name in services]
     route: Final = "/api/{service}/v1/applications/{application}/papers"
     reads = [none_if_unavailable(visit.api.read(route, service=api, application=application)) for api in apis]
-    papers = [paper for documents in await asyncio.gather(*reads) for paper in documents or ()]
+    return [paper for documents in await asyncio.gather(*reads) for paper in documents or ()]
+
+
+async def _add_contract_scans(
+    visit: PortalRequestContext, application: PathValue, papers: list[PrintableDocumentListItem]
+) -> list[PrintableDocumentListItem]:
     has_contract = any(paper["href"] == f"{CONTRACTS_PATH}/{application}/paper" for paper in papers)
     return papers + (await _list_contract_scans(visit, application) if has_contract else [])
 
@@ -57,9 +74,22 @@ def _list_files_of_scan(
 
 async def download_case_document(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
-    document = find_document(await fetch_case_documents(visit, params["application"]), params["paper"])
+    document = await _find_case_document(visit, params["application"], params["paper"])
     query = {"cash_apart": "true"} if document["kind"] == "pay-list" else None
     return await visit.proxy_file_download(document["href"], params=query)
+
+
+async def _find_case_document(
+    visit: PortalRequestContext, application: PathValue, name: str
+) -> PrintableDocumentListItem:
+    """Ask the services in turn, the likeliest first, because each must load the case. Raises ApiError."""
+    likeliest = USUAL_SERVICE_BY_DOCUMENT_KIND.get(name.rpartition("-")[0])
+    documents: list[PrintableDocumentListItem] = []
+    for service in sorted(CASE_HANDLING_SERVICES, key=lambda service: service != likeliest):
+        documents += await _fetch_listed_documents(visit, application, [service])
+        with suppress(ApiError):
+            return find_document(documents, name)
+    return find_document(await _add_contract_scans(visit, application, documents), name)
 
 
 async def download_attachment(visit: PortalRequestContext) -> Response:

@@ -26,7 +26,9 @@ async def fetch_applicant_and_office(
 ) -> ApplicantAndOffice:
     if visit.roles == ["operator"]:
         return ApplicantAndOffice(None, None, None)
-    details = visit.api.read("/api/intake/v1/applications/{application}", application=application, after=after)
+    details = visit.api.read(
+        "/api/intake/v1/applications/{application}", application=application, after=after, progress="false"
+    )
     return ApplicantAndOffice(
         *await asyncio.gather(
             none_if_refused_or_down(details),

@@ -47,13 +47,22 @@ async def fetch_case_commands(
     *,
     services: Collection[str] = CASE_HANDLING_SERVICES,
     name: str | None = None,
-    part: str | None = None,
+    is_first_view: bool = False,
 ) -> list[AvailableCommandResponse]:
     """Collect the commands that the user can run on a case. A command with a `caution` is marked as blocked."""
     route: Final = "/api/{service}/v1/applications/{application}/commands"
+    part, conversation = ("due", "awaited") if is_first_view else (None, None)
     reads = [
         none_if_unavailable(
-            visit.api.read(route, service=service, application=application, after=after, command=name, part=part)
+            visit.api.read(
+                route,
+                service=service,
+                application=application,
+                after=after,
+                command=name,
+                part=part,
+                conversation=conversation,
+            )
         )
         for service in services
     ]

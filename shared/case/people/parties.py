@@ -21,6 +21,7 @@ from shared.identity.digests import compute_iin_or_bin_digest
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.store.read_scope import fetch_once_per_scope
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 
 RECIPIENT_LISTS_NAMING_PERSON_SQL = (
@@ -141,7 +142,8 @@ async def select_officials_who_are_parties(work: UnitOfWork, case: Case, officia
 
 async def find_cases_listing_person_as_recipient(store: EventStore, account: UUID) -> set[str]:
     """Return the ids of the applications whose list of benefit recipients names this person."""
-    return {row["application"] for row in await store.pool.fetch(RECIPIENT_LISTS_NAMING_PERSON_SQL, str(account))}
+    rows = await fetch_once_per_scope(store, RECIPIENT_LISTS_NAMING_PERSON_SQL, str(account))
+    return {row["application"] for row in rows}
 
 
 async def _select_accounts_on_recipient_list(work: UnitOfWork, case: Case, accounts: Collection[UUID]) -> set[UUID]:

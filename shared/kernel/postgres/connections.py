@@ -67,6 +67,7 @@ async def _open_connection(dsn: str, record_class: type[asyncpg.Record], setting
             dsn,
             record_class=record_class,
             command_timeout=QUERY_TIMEOUT_SECONDS,
+            max_cached_statement_lifetime=0,  # PostgreSQL plans a newly prepared statement anew for its first five calls.
             server_settings={**SESSION_SETTINGS, **settings},
             target_session_attrs="primary",
         )

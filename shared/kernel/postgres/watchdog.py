@@ -11,6 +11,7 @@ import logging
 from contextvars import Context
 from dataclasses import dataclass, field
 from functools import partial
+from itertools import cycle
 from time import monotonic
 from typing import Any
 from weakref import WeakSet
@@ -22,6 +23,7 @@ from shared.kernel.postgres.watched_connection import CONNECTION_ERRORS, ServerS
 from shared.telemetry.log import log
 
 CHECK_INTERVAL_SECONDS = 1.0
+CHECKS_PER_PING = 3
 QUERY_OVERDUE_AFTER_SECONDS = 1.5
 """The watchdog asks the server about a query that takes longer than this, and pings a connection that is idle for longer."""
 STALLED_CONNECTION_OBSERVATION_SECONDS = 1.0
@@ -68,6 +70,7 @@ class _Watchdog:
     def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
         self._loop = loop
         self._databases: dict[str, _WatchedDatabase] = {}
+        self._is_ping_due = cycle(check == 0 for check in range(CHECKS_PER_PING))
         loop.call_later(CHECK_INTERVAL_SECONDS, self._check_connections, context=Context())
 
     def watch_connection(self, dsn: str, connection: WatchedConnection) -> None:
@@ -81,7 +84,8 @@ class _Watchdog:
     def _check_connections(self) -> None:
         """Run one round of checks for dead connections, and schedule the next round.
 
-        Inspect each database that has an overdue query or a session to end. Ping the connection that is idle longest.
+        Inspect each database that has an overdue query or a session to end. Every few rounds, ping the connection that is
+        idle longest.
         """
         for database in [*self._databases.values()]:
             database.forget_closed_connections_and_old_sessions()
@@ -91,7 +95,7 @@ class _Watchdog:
                 database.inspection = self._loop.create_task(self._end_dead_connections_and_their_sessions(database))
             elif not database.connections:
                 del self._databases[database.dsn]
-        if unused := self._list_idle_connections_to_ping():
+        if next(self._is_ping_due) and (unused := self._list_idle_connections_to_ping()):
             min(unused, key=lambda connection: connection.last_used_at).start_ping()
         if self._databases:
             self._loop.call_later(CHECK_INTERVAL_SECONDS, self._check_connections)

@@ -97,9 +97,9 @@ async def wait_for_wakeup(wakeup: asyncio.Event, timeout_seconds: float) -> bool
 async def sleep_longer_while_idle(store: EventStore, seconds: float, idle_seconds: float) -> None:
     """Sleep for `seconds`. If the service commits nothing meanwhile, sleep on until it does, or `idle_seconds` have passed."""
     committed = asyncio.Event()
-    store.subscription_wakeups.add(committed)
+    store.reader_wakeups.add(committed)
     try:
         await asyncio.sleep(seconds)
         await wait_for_wakeup(committed, idle_seconds - seconds)
     finally:
-        store.subscription_wakeups.discard(committed)
+        store.reader_wakeups.discard(committed)

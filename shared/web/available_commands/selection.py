@@ -15,6 +15,7 @@ from shared.web.available_commands.offer import CandidateCommand
 class CommandSelection:
     name: str | None
     is_due_only: bool
+    is_awaited_conversation_only: bool
 
     def apply(self, offers: Iterable[CandidateCommand], case: Case) -> list[CandidateCommand]:
         named = [offer for offer in offers if self.name in (None, offer.name)]
@@ -35,8 +36,12 @@ async def read_command_selection(
             description="`due` leaves out routine commands, such as corrections, and those of steps that are not open"
         ),
     ] = "all",
+    conversation: Annotated[
+        Literal["all", "awaited"],
+        Query(description="`awaited` leaves out messages and notes, unless somebody waits for an answer or a document"),
+    ] = "all",
 ) -> CommandSelection:
-    return CommandSelection(command or None, part == "due")
+    return CommandSelection(command or None, part == "due", conversation == "awaited")
 
 
 SelectedCommands = Annotated[CommandSelection, Depends(read_command_selection)]

@@ -44,12 +44,13 @@ create table views.feed_subjects(subject text collate "C" primary key, tx xid8 n
 FEED_TABLES = SequentialTables(FEED_NAME, FEED_PROJECTION_VERSION, CREATE_TABLES_SQL)
 
 SELECT_PAGE_SQL = f"""with built as ({FEED_TABLES.select_checkpoint_sql}), places as materialized (
-  select next.* from unnest($1::text[]) channels(name), lateral (
-    select channel, tx, position from views.feed where channel = channels.name and (tx, position) > ($2, $3)
-    order by tx, position limit $4
+  select next.* from unnest((select $1::text[])) channels(name), lateral (
+    select channel, tx, position from views.feed
+    where channel = channels.name and (tx, position) > ((select $2::bigint), (select $3::bigint))
+    order by tx, position limit (select $4::int)
   ) next
 ), page_end as (
-  (select tx, position from places order by tx, position offset $4 - 1 limit 1)
+  (select tx, position from places order by tx, position offset (select $4::int - 1) limit 1)
   union all select * from built order by tx, position limit 1
 )
 select page_end.tx as end_tx, page_end.position as end_position, built.tx as built_tx, built.position as built_position,

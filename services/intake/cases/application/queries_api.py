@@ -4,7 +4,7 @@ from operator import itemgetter
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import APIRouter, Depends, Query, Request, Response
 from pydantic_core import from_json
 
 from services.intake.access import INTAKE_API_PREFIX, OfficialCaller
@@ -77,13 +77,18 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applicatio
     dependencies=[Depends(ReadYourWrites())],
 )
 async def get_application(
-    request: Request, response: Response, application: UUID, caller: CallerAllowedToReadCases, language: RequestLanguage
+    request: Request,
+    response: Response,
+    application: UUID,
+    caller: CallerAllowedToReadCases,
+    language: RequestLanguage,
+    progress: Annotated[bool, Query(description="If false, `way`, `deadlines` and `open` are empty")] = True,
 ) -> ApplicationResponse:
     case = await load_case_with_access_check(request, application, caller)
     work = await get_service_node(request).begin_unit_of_work()
     remedies = await load_appeal_options_response(work, case, language)
     complaints, figures = await load_complaints_summary(work, case), await load_figures_for_answers(work, case.edition)
-    body = build_application_response(case, language, remedies, complaints, figures)
+    body = build_application_response(case, language, remedies, complaints, figures, with_progress=progress)
     response.headers["ETag"] = format_etag(body.version)
     return body
 

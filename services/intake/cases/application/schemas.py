@@ -173,9 +173,16 @@ def build_application_response(
     remedies: RemediesResponse | None,
     complaints: ComplaintsSummaryResponse | None,
     figures: OperatorEnteredReferenceAmounts,
+    *,
+    with_progress: bool = True,
 ) -> ApplicationResponse:
     registered, progress = case.registered, case.progress
-    documents, deadlines = list_filed_application_documents(case), list_case_deadlines(case, list_time_limits(case))
+    documents = list_filed_application_documents(case)
+    way, deadlines, open_steps = (
+        (build_action_timeline(case), list_case_deadlines(case, list_time_limits(case)), progress.open_steps)
+        if with_progress
+        else ((), (), ())
+    )
     return ApplicationResponse(
         id=case.application,
         number=registered.number,
@@ -196,10 +203,10 @@ def build_application_response(
         total_due=_to_local_time(case, get_overall_case_deadline(case)[0]),
         state=progress.ended.outcome if progress.ended else "running",
         custodian=progress.custodian,
-        way=[Stop.model_validate(localize_entry_texts(stop, language)) for stop in build_action_timeline(case)],
+        way=[Stop.model_validate(localize_entry_texts(stop, language)) for stop in way],
         path=CasePath.model_validate(describe_case_step_states_and_ending(case)),
         deadlines=[CaseDeadline.model_validate(localize_entry_texts(deadline, language)) for deadline in deadlines],
-        open=[_build_open_step_response(case, open_step, language) for open_step in progress.open_steps],
+        open=[_build_open_step_response(case, open_step, language) for open_step in open_steps],
         corrections=[one for c in list_registration_corrections(case) for one in _build_correction_responses(c)],
         reports=describe_reports_filed_in_case(case, language),
         checklist=build_checklist_response(collect_checklist_answers(case), language),

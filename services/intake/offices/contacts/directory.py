@@ -1,11 +1,13 @@
 """Loads the directory of government offices: the service providers and other offices named in published legal acts."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from services.intake.offices.contacts.refusals import UnknownOffice
 from shared.case.loading import load_regulation_edition_contents
 from shared.case.people.providers import build_provider_and_office_titles
 from shared.kernel.store.event_store import EventStore
+from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import TrilingualName
 from shared.procedure.display_names import get_display_names
 
@@ -26,7 +28,10 @@ class Office:
 
 async def load_offices(store: EventStore) -> dict[str, Office]:
     """Return all offices by code. Each provider comes before the other offices of its act."""
-    editions = await load_regulation_edition_contents(store)
+    return _list_offices(await load_regulation_edition_contents(store))
+
+
+def _list_offices(editions: Sequence[RegulationEdition]) -> dict[str, Office]:
     offices = {code: Office(code, title) for code, title in build_provider_and_office_titles(editions).items()}
     for edition in editions:
         provider = edition.procedure.provider.code
@@ -38,6 +43,11 @@ async def load_offices(store: EventStore) -> dict[str, Office]:
 
 async def load_office(store: EventStore, code: str) -> Office:
     """Return one office. Raise UnknownOffice."""
-    if office := (await load_offices(store)).get(code):
+    editions = [
+        edition
+        for edition in await load_regulation_edition_contents(store)
+        if code == edition.procedure.provider.code or code in edition.act.list_role_scopes_of_offices()
+    ]
+    if office := _list_offices(editions).get(code):
         return office
     raise UnknownOffice
