@@ -47,7 +47,7 @@ def run_api_command(service: Annotated[UpstreamName, typer.Argument(help="Name o
 def run_worker_command(service: Annotated[Service, typer.Argument(help="Name of the service.")]) -> None:
     """Run a service's background work: outbox relay, Kafka consumer, event handlers (reactions) and projections."""
     from reglament.distributed import processes
-    from shared.kernel.runtime.priority import lower_process_priority
+    from shared.kernel.runtime.niceness import lower_process_priority
 
     lower_process_priority()
     _run_process(partial(processes.run_worker, service))

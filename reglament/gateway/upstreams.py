@@ -2,6 +2,7 @@
 
 import ssl
 from collections.abc import Iterator
+from contextlib import suppress
 from functools import cache
 from itertools import count
 from pathlib import Path
@@ -47,6 +48,7 @@ class UpstreamUrls:
         return (urls[(first + i) % len(urls)] for i in range(len(urls)))
 
     def _load_urls(self) -> list[str]:
-        if self._file and self._file.exists() and (changed := self._file.stat().st_mtime_ns) != self._file_mtime_ns:
-            self._urls, self._file_mtime_ns = self._file.read_text().split(), changed
+        with suppress(FileNotFoundError):
+            if self._file and (changed := self._file.stat().st_mtime_ns) != self._file_mtime_ns:
+                self._urls, self._file_mtime_ns = self._file.read_text().split(), changed
         return self._urls

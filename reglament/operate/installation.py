@@ -127,7 +127,7 @@ def backup(
     """Back up every service's database and the key vault to a folder. The installation may be running."""
     from reglament.storage.backup import create_backup
     from reglament.storage.backup_rotation import create_backup_and_delete_oldest
-    from shared.kernel.runtime.priority import lower_process_priority
+    from shared.kernel.runtime.niceness import lower_process_priority
 
     if keep and service:
         raise typer.BadParameter("only full backups are rotated; leave out --service", param_hint="--keep")
@@ -199,7 +199,7 @@ def prepare_upgrade(
 ) -> None:
     """Build this release's read models while the earlier release serves, so that the upgrade's stop is short."""
     from reglament.embedded import upgrade
-    from shared.kernel.runtime.priority import lower_process_priority
+    from shared.kernel.runtime.niceness import lower_process_priority
 
     lower_process_priority()
     report = run_async_or_exit_on_error(upgrade.prepare_upgrade(find_data_folder(), discard=discard), "Connecting")

@@ -14,7 +14,7 @@ from shared.kernel.subscriptions.notify import sleep_longer_while_idle
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, find_checkpoint
 from shared.telemetry import metrics
 
-GAUGE_REFRESH_INTERVAL_SECONDS = 5.0
+GAUGE_REFRESH_INTERVAL_SECONDS = 10.0
 IDLE_GAUGE_REFRESH_INTERVAL_SECONDS = 20.0
 """The interval while the service commits nothing."""
 SELECT_SUBSCRIPTION_LAG_SQL = (

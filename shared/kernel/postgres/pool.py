@@ -18,6 +18,8 @@ RecordT = TypeVar("RecordT", bound=asyncpg.Record)
 ErrorT = TypeVar("ErrorT", bound=BaseException)
 
 MAX_IDLE_SECONDS = 300.0
+WAIT_BEFORE_GROWING_SECONDS = 0.03
+"""A connection in use is usually back sooner than a new one is opened and has planned its statements."""
 
 
 class DatabaseConnectionPool(Generic[RecordT]):
@@ -32,6 +34,7 @@ class DatabaseConnectionPool(Generic[RecordT]):
         self._slots = asyncio.Semaphore(size)
         self._idle: list[tuple[float, WatchedConnection]] = []
         self._in_use: set[WatchedConnection] = set()
+        self._released = asyncio.Event()
         self._close_tasks = set[asyncio.Task[None]]()
         self._closing, self._is_terminated = False, False
         self.disk_full_signal = asyncio.Event()
@@ -82,6 +85,8 @@ class DatabaseConnectionPool(Generic[RecordT]):
     async def checkout_connection(self) -> WatchedConnection:
         await self._slots.acquire()
         try:
+            if self._in_use and not self._idle:
+                await self._wait_for_idle_connection()
             while self._idle and (ping := self._idle[-1][1].ping):  # it may show that the connection is dead
                 await asyncio.wait([ping])
             connection = self._pop_idle_connection() or await self._connect()
@@ -91,6 +96,13 @@ class DatabaseConnectionPool(Generic[RecordT]):
         connection.is_idle_in_pool = False
         self._in_use.add(connection)
         return connection
+
+    async def _wait_for_idle_connection(self) -> None:
+        with suppress(TimeoutError):
+            async with asyncio.timeout(WAIT_BEFORE_GROWING_SECONDS):
+                while not self._idle:
+                    self._released.clear()
+                    await self._released.wait()
 
     def release_connection(self, connection: WatchedConnection, error: BaseException | None) -> None:
         """Return a connection to the pool. This never awaits, so a cancellation cannot interrupt it."""
@@ -105,6 +117,7 @@ class DatabaseConnectionPool(Generic[RecordT]):
             elif _is_connection_reusable_after_error(error):
                 connection.is_idle_in_pool = True
                 self._idle.append((monotonic(), connection))
+                self._released.set()
             else:
                 self._close_connection_in_background(connection)
         if self._idle and self._idle[0][0] < monotonic() - MAX_IDLE_SECONDS:

@@ -9,9 +9,7 @@ The subprocess writes one line of JSON per message. It exits when its parent exi
 import asyncio
 import json
 import logging
-import os
 import pickle
-import resource
 import signal
 import sys
 from asyncio.subprocess import DEVNULL, PIPE, Process
@@ -19,11 +17,10 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from threading import Thread
 from typing import Any, NamedTuple
 
-from shared.kernel.runtime.priority import lower_process_priority
-from shared.telemetry.log import describe_failure, log
+from shared.kernel.runtime import limited_job
+from shared.telemetry.log import log
 
 PROJECT_ROOT = Path(__file__).parents[3]
 RESOURCE_LIMIT_EXIT_CODES = -signal.SIGXCPU, -signal.SIGABRT
@@ -57,7 +54,7 @@ async def run_in_subprocess(job: partial[None], on_message: SubprocessMessageHan
     process = await asyncio.create_subprocess_exec(
         sys.executable,
         "-m",
-        __name__,
+        limited_job.__name__,
         *map(str, limits),
         cwd=PROJECT_ROOT,
         stdin=PIPE,
@@ -92,43 +89,3 @@ async def _read_subprocess_messages(process: Process, on_message: SubprocessMess
     if await process.wait() in RESOURCE_LIMIT_EXIT_CODES:
         raise ResourceLimitExceeded
     raise SubprocessFailed
-
-
-# -- code that runs in the subprocess
-
-
-def main(memory: str, seconds: str) -> None:
-    lower_process_priority()
-    job: partial[None] = pickle.load(sys.stdin.buffer)  # noqa: S301 - only the parent process writes to this pipe
-    Thread(target=_exit_with_parent, daemon=True).start()
-    resource.setrlimit(resource.RLIMIT_AS, (int(memory), int(memory)))
-    # only the soft limit's signal can be distinguished from a kill
-    _, hard_limit = resource.getrlimit(resource.RLIMIT_CPU)
-    resource.setrlimit(resource.RLIMIT_CPU, (int(seconds), hard_limit))
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))  # no core dumps: the input must not end up on disk
-    try:
-        job(partial(_write_message_to_parent, "told"))
-    except MemoryError:
-        _write_message_to_parent("gave-up")
-    except Exception as error:
-        _write_message_to_parent("failed", describe_failure(error))
-    else:
-        _write_message_to_parent("done")
-
-
-def _write_message_to_parent(*message: object) -> None:
-    sys.stdout.write(json.dumps(message, default=str) + "\n")
-    sys.stdout.flush()
-
-
-def _exit_with_parent() -> None:
-    """Exit when the parent process is gone.
-
-    The parent writes nothing more to stdin, so the read returns only at EOF.
-    """
-    os.read(sys.stdin.fileno(), 1)
-    os._exit(1)
-
-
-if __name__ == "__main__":
-    main(*sys.argv[1:])
