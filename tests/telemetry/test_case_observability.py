@@ -507,7 +507,7 @@ def find_unmatched_selectors(exposition: str) -> list[str]:
 
 class TestExposedMetrics:
     async def test_every_dashboard_and_alert_selector_matches_a_series(self, canary_run: CanaryRun) -> None:
-        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):  # gauges from the database are refreshed every five seconds
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):  # gauges from the database are refreshed every ten seconds
             while missing := find_unmatched_selectors(await canary_run.observed.fetch_metrics()):
                 await asyncio.sleep(0.5)
         assert missing == []

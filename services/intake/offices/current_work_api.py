@@ -11,7 +11,7 @@ from services.intake.cases.takeover.handlers import SECOND_OFFICIAL_ROLES, load_
 from services.intake.identity.account.counter_api import list_requests_of_colleagues
 from services.intake.identity.account.schemas import CounterRequestListItem
 from services.intake.offices.register.filters import RegisterFilters, build_case_register_sql_condition
-from services.intake.offices.register.projections import fetch_register_page
+from services.intake.offices.register.projections import count_cases_matching_filters, fetch_register_page
 from services.intake.offices.register.schemas import build_register_row_responses
 from shared.case.people.read_access import CasePart
 from shared.case.takeover import list_imports
@@ -88,8 +88,10 @@ async def _load_imports(work: UnitOfWork, caller: Caller) -> list[WorkGroup]:
 async def _load_messages(work: UnitOfWork, caller: Caller, language: Language) -> WorkGroup:
     filters = RegisterFilters.model_validate({"unanswered": True})
     predicate = await build_case_register_sql_condition(work, caller, filters, CasePart.CONVERSATION)
+    if not await count_cases_matching_filters(work.store, predicate):  # Planning the page's query takes far longer.
+        return WorkGroup(kind="message", count=0, items=[])
     found = await fetch_register_page(work.store, predicate, "due", None, MAX_ITEMS_PER_GROUP)
-    rows = await build_register_row_responses(work, caller, found.rows, language) if found.rows else []
+    rows = await build_register_row_responses(work, caller, found.rows, language)
     items = [
         WorkItem(
             application=row.id, number=row.number, name=row.applicant, about=row.about if row.has_own_title else None

@@ -444,7 +444,7 @@ class ApplicationStateResponse(BaseModel):
     has_obligations: bool = Field(False, description="Intake has obligations, demands or voluntary returns to show")
     is_calculated: bool = Field(False, description="The commission service explains its `calculations`")
     involved_services: list[str] = Field(
-        [],
+        default_factory=list,
         description="The services that may have commands or documents for it. Only the applicant's own GET has it",
         examples=[["intake", "notification"]],
         exclude_if=lambda services: not services,
