@@ -143,9 +143,10 @@ def timeouts_that_outlast_a_pause() -> Iterator[None]:
 
 @pytest.fixture(scope="session", autouse=True)
 def projections_without_pauses() -> Iterator[None]:
-    """Switch off the pauses between batches. A test is a steady load that waits for each batch, so it would gain nothing."""
+    """Switch off the pauses of batches and bulk work. The tests fill the cores and wait for both, so they would gain nothing."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("shared.kernel.subscriptions.pacing.MAX_PAUSE_SECONDS", 0)
+        patch.setattr("shared.kernel.runtime.contention.MAX_PAUSE_SECONDS", 0)
         yield
 
 

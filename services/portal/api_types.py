@@ -644,6 +644,7 @@ class ApplicationStateResponse(TypedDict):
     contradictions: list[LegalContradictionResponse]
     has_obligations: bool
     is_calculated: bool
+    involved_services: list[str]
     how_to_repay: str | None
 
 
@@ -4436,6 +4437,7 @@ class ApplicationStateForOfficialResponse(TypedDict):
     contradictions: list[LegalContradictionResponse]
     has_obligations: bool
     is_calculated: bool
+    involved_services: list[str]
     how_to_repay: str | None
     executor: Official | None
     withheld: bool
@@ -5684,7 +5686,7 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/intake/v1/applications"], /, *, state: QueryValue = None, procedure: QueryValue = None, executor: QueryValue = None, term: QueryValue = None, sort: QueryValue = None, cursor: QueryValue = None, limit: QueryValue = None, number: QueryValue = None, after: QueryValue = None) -> PageApplicationListItem: ...
         @overload
-        async def read(self, route: Literal["/api/intake/v1/applications/{application}"], /, *, application: PathValue, after: QueryValue = None) -> ApplicationResponse: ...
+        async def read(self, route: Literal["/api/intake/v1/applications/{application}"], /, *, application: PathValue, progress: QueryValue = None, after: QueryValue = None) -> ApplicationResponse: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/applications/{application}/complaints"], /, *, application: PathValue, after: QueryValue = None) -> ComplaintsResponse: ...
         @overload
@@ -5830,7 +5832,7 @@ class TypedRoutes:
         @overload
         async def read(self, route: Literal["/api/scoring/v1/ranking"], /, *, part: QueryValue, period: QueryValue = None) -> list[StateBodyRankingItem]: ...
         @overload
-        async def read(self, route: Literal["/api/{service}/v1/applications/{application}/commands"], /, *, service: PathValue, application: PathValue, after: QueryValue = None, command: QueryValue = None, part: QueryValue = None) -> list[AvailableCommandResponse]: ...
+        async def read(self, route: Literal["/api/{service}/v1/applications/{application}/commands"], /, *, service: PathValue, application: PathValue, after: QueryValue = None, command: QueryValue = None, part: QueryValue = None, conversation: QueryValue = None) -> list[AvailableCommandResponse]: ...
         @overload
         async def read(self, route: Literal["/api/{service}/v1/applications/{application}/papers"], /, *, service: PathValue, application: PathValue, scope: QueryValue = None) -> list[PrintableDocumentListItem]: ...
         @overload

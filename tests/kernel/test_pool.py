@@ -52,6 +52,17 @@ async def test_every_query_method_returns_its_connection(pool: DatabaseConnectio
         assert await pool.fetchval("select 1") == 1
 
 
+@pytest.mark.parametrize(("patience", "is_shared"), [(3600, True), (0, False)])
+async def test_pool_grows_only_if_no_connection_is_back_soon(postgres, monkeypatch, patience, is_shared):
+    monkeypatch.setattr("shared.kernel.postgres.pool.WAIT_BEFORE_GROWING_SECONDS", patience)
+    pool = await open_pool(postgres.build_database_dsn("postgres"), 2, asyncpg.Record)
+    async with pool.acquire() as connection:
+        first, second = connection.get_server_pid(), asyncio.create_task(pool.fetchval(SELECT_BACKEND_PID_SQL))
+        await (let_tasks_run() if is_shared else asyncio.wait([second]))
+    assert (await second == first) is is_shared
+    await pool.close()
+
+
 async def test_connection_is_reused_after_sql_error(pool: DatabaseConnectionPool[Any]) -> None:
     before = await pool.fetchval(SELECT_BACKEND_PID_SQL)
     with pytest.raises(asyncpg.DivisionByZeroError):

@@ -1,16 +1,20 @@
 """How the portal reads from the API: in batches, with generated types, and with stable links to documents."""
 
 import asyncio
+from types import SimpleNamespace
+from unittest.mock import AsyncMock
 
 import httpx
 import pytest
 
 from services.portal.api_client import ApiClient, ApiError, none_if_forbidden_or_not_found
+from services.portal.cases.documents import download_case_document
 from services.portal.document_ids import find_document, get_document_id
 from shared.web.batched_reads import MAX_PART_LENGTH, MAX_PARTS
 from tests.portal.api_types import GENERATED_FILE, generate
 
 INTAKE, COMMISSION = "/api/intake/v1", "/api/commission/v1"
+KINDS = {"intake": "receipt", "expertise": "report", "commission": "protocol-annex", "notification": "a-new-kind"}
 
 
 @pytest.fixture
@@ -67,6 +71,27 @@ async def test_a_service_that_is_down_fails_only_its_own_reads(api):
 async def test_a_value_in_a_route_stays_one_segment(api):
     answer = await api.read(f"{INTAKE}/offices/{{office}}/details", office="a/../b?c", after=None)
     assert answer == f"{INTAKE}/offices/a%2F..%2Fb%3Fc/details"
+
+
+@pytest.mark.parametrize(
+    ("position", "by_id", "asked"),
+    [(2, True, ["commission"]), (0, True, ["intake"]), (1, False, ["intake", "expertise"]), (3, True, list(KINDS))],
+)
+async def test_a_document_is_sought_only_until_it_is_found(position, by_id, asked):
+    documents = {name: {"kind": kind, "title": "", "href": f"/api/{name}/v1/{kind}"} for name, kind in KINDS.items()}
+    wanted, services = [*documents.values()][position], []
+
+    async def read(_, service, application):
+        services.append(service)
+        return [documents[service]]
+
+    link = get_document_id(wanted) if by_id else str(position)
+    download = AsyncMock()
+    request = SimpleNamespace(path_params={"application": "1", "paper": link})
+    await download_case_document(
+        SimpleNamespace(request=request, api=SimpleNamespace(read=read), is_official=True, proxy_file_download=download)
+    )
+    assert (download.call_args.args, services) == ((wanted["href"],), asked)
 
 
 def test_the_generated_types_are_current():

@@ -28,6 +28,7 @@ from shared.procedure.editions import to_published_edition
 from tests.documents.pdf_text import extract_pdf_text, extract_typst_text
 from tests.intake.archives import TOBYL_ACT_DIR, copy_act, zip_act
 from tests.journeys.available_commands import CommandCheckingDriver
+from tests.journeys.case_pages import compare_pages_after_each_action
 from tests.journeys.correspondence import Correspondence
 from tests.journeys.example_cases import (
     ALL_EXAMPLE_CASES,
@@ -71,6 +72,8 @@ CASES_WITH_PAPER_SITTINGS = [
 
 
 ALL_HANDLES = ("applicant", *(person.handle for person in DEMO_OFFICIALS))
+CASE_HANDLERS = ("clerk", "executor", "head")
+CASES_WITH_COMPARED_PAGES = [("example-2026/hardship", "complaint"), ("karaganda-2019/new-business-ideas", "refused")]
 
 
 COMMAND_CHECKED_CASE = ("karaganda-2019/new-business-ideas", "refused")
@@ -157,6 +160,13 @@ def choose_people_who_try_commands(case: tuple[str, str], exhaustive: bool) -> I
     return None if case in CASES_OF_TODAY else cycle(zip(Random(str(case)).sample(ALL_HANDLES, len(ALL_HANDLES))))
 
 
+def choose_readers_of_pages(case: tuple[str, str], exhaustive: bool) -> Iterator[tuple[str, ...]]:
+    """In `make test-all`, everybody opens every case after each act. In `make test`, two people open a few."""
+    if exhaustive:
+        return repeat(ALL_HANDLES)
+    return zip(repeat("applicant"), cycle(CASE_HANDLERS)) if case in CASES_WITH_COMPARED_PAGES else repeat(())
+
+
 async def check_documents(installation: Installation, driver: ExampleCaseDriver, name: str) -> None:
     """Check that the ended case has exactly the documents of its act, and that each one's code finds it."""
     stage, example_case, code = driver.stage, driver.example_case, driver.stage.published.edition.code
@@ -220,6 +230,10 @@ async def test_case_matches_its_example_case(
         driver = ExampleCaseDriver(stage, example_case)
     if not exhaustive and (code, name) in CASES_WITH_PAPER_SITTINGS:
         hold_sittings_on_paper(driver)
+    if is_embedded:
+        compare_pages_after_each_action(
+            installation, driver, choose_readers_of_pages((code, name), exhaustive), problems
+        )
     monkeypatch.setattr("shared.documents.rendering.compile_in_subprocess", cache(compile_in_subprocess))
 
     async with FakeSmtpServer().open() if (code, name) == REPAID_DEMAND_CASE else nullcontext() as smtp:
@@ -227,7 +241,7 @@ async def test_case_matches_its_example_case(
         await play_and_compare(published, example_case, driver)
 
     check_correspondence(correspondence, (code, name))
-    assert not problems, "\n".join(dict.fromkeys(problem[:200] for problem in problems))
+    assert not problems, "\n".join(dict.fromkeys(problem[:400] for problem in problems))
     policies = await installation.operator.get("/api/intake/v1/policies")
     assert not [policy["name"] for policy in policies if policy["provider"] == stage.provider_code and policy["on"]]
     if is_embedded and (code, name) in (*PAPERS_SAMPLE, *(BASIC_CASES if exhaustive else ())):

@@ -46,7 +46,7 @@ FEED_TABLES = SequentialTables(FEED_NAME, FEED_PROJECTION_VERSION, CREATE_TABLES
 SELECT_PAGE_SQL = f"""with built as ({FEED_TABLES.select_checkpoint_sql}), places as materialized (
   select next.* from unnest((select $1::text[])) channels(name), lateral (
     select channel, tx, position from views.feed
-    where channel = channels.name and (tx, position) > ((select $2::bigint), (select $3::bigint))
+    where channel = channels.name and (tx, position) > ((select $2::xid8), (select $3::bigint))
     order by tx, position limit (select $4::int)
   ) next
 ), page_end as (
