@@ -62,14 +62,16 @@ async def finishes(task):
 
 
 async def test_bulk_work_waits_until_the_request_is_answered(answer):
-    assert not await finishes(bulk := asyncio.create_task(give_way()))
+    bulk = asyncio.create_task(give_way())
+    assert not await finishes(bulk)
     answer.set()
     assert await finishes(bulk)
 
 
 @pytest.mark.parametrize("later", [TURN_OF_BULK_WORK, TURN_OF_REQUESTS + 1], ids=["its share", "a long request"])
 async def test_bulk_work_does_not_wait_for_ever(answer, clock, later):
-    assert not await finishes(bulk := asyncio.create_task(give_way()))
+    bulk = asyncio.create_task(give_way())
+    assert not await finishes(bulk)
     clock.now = later
     assert await finishes(bulk)
 
@@ -86,7 +88,8 @@ async def test_bulk_command_does_not_wait_for_itself(clock):
 async def test_request_that_has_waived_its_precedence_leaves_that_of_others(answer):
     with take_precedence():
         waive_precedence()
-        assert not await finishes(bulk := asyncio.create_task(give_way()))
+        bulk = asyncio.create_task(give_way())
+        assert not await finishes(bulk)
     answer.set()
     await bulk
 
@@ -109,7 +112,8 @@ async def test_work_in_chunks_gives_way_before_each_load(store, vault, answer, c
     work = begin_loan_work(store, vault)
     await anext(iter_releasing_chunks(work, range(count)))
     await work.prefetch_events(["abai"])
-    assert await finishes(load := asyncio.create_task(work.load_events_to_observe("abai"))) is not waits
+    load = asyncio.create_task(work.load_events_to_observe("abai"))
+    assert await finishes(load) is not waits
     answer.set()
     await load
 

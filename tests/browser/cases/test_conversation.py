@@ -48,6 +48,7 @@ async def test_question_clears_after_a_reply_and_a_replaced_card_moves_no_deadli
     await citizen.submit({"text": QUESTION}, "Отправить сообщение")
 
     executor = await visitors.open_plain("executor", url, "ru")
+    assert executor.select("#write-to-applicant-text")
     await executor.follow(text="Переписка и заметки")
     await executor.submit({"text": NOTE}, "Сохранить заметку")
     assert NOTE in executor.read("#notes")

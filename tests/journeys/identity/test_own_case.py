@@ -17,6 +17,7 @@ from shared.web.available_commands.form import get_request_body_media_type, get_
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.command_router import get_declared_function
 from shared.web.fastapi_internals import iter_dependencies
+from tests.journeys.case_pages import find_difference_from_plain_page
 from tests.journeys.filing import (
     COMMISSION,
     INTAKE,
@@ -146,6 +147,7 @@ async def test_household_member_is_refused_every_command_and_colleagues_pay(inst
     assert case.application not in await list_queued_cases(installation, relative.client, case.application)
     [offered] = await relative.client.get(f"/api/expertise/v1/applications/{case.application}/commands")
     assert offered["blocked"]["barred"]
+    assert await find_difference_from_plain_page(installation, relative.client, case.application) == ""
     await play_between(case, "inquire")
     await installation.wait_until_consistent(case.application)
 
