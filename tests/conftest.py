@@ -146,7 +146,7 @@ def projections_without_pauses() -> Iterator[None]:
     """Switch off the pauses of batches and bulk work. The tests fill the cores and wait for both, so they would gain nothing."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("shared.kernel.subscriptions.pacing.MAX_PAUSE_SECONDS", 0)
-        patch.setattr("shared.kernel.runtime.contention.MAX_PAUSE_SECONDS", 0)
+        patch.setattr("shared.kernel.runtime.bulk_pacer.MAX_PAUSE_SECONDS", 0)
         yield
 
 

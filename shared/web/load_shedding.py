@@ -21,7 +21,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from shared.kernel.runtime.priority import take_precedence
+from shared.kernel.runtime.priority import LONG_PATIENCE_SECONDS, set_patience, take_precedence
 from shared.refusal import ServiceOverloaded
 from shared.telemetry.log import log
 from shared.telemetry.metrics import LOAD_SHED_REQUESTS_COUNTER, QUEUED_REQUESTS
@@ -116,6 +116,7 @@ class LoadSheddingMiddleware:
 
         async def send_and_release_request_slot(message: Message) -> None:
             self._release_request_slot(ticket)
+            set_patience(LONG_PATIENCE_SECONDS)  # The rest of the response is streamed.
             await send(message)
 
         with take_precedence():

@@ -9,16 +9,14 @@ from types import SimpleNamespace
 import pytest
 
 from shared.kernel.commands.chunks import iter_releasing_chunks
-from shared.kernel.runtime import contention, niceness, priority
-from shared.kernel.runtime.contention import ContentionPacer
-from shared.kernel.runtime.priority import give_way, take_precedence, waive_precedence
+from shared.kernel.runtime import bulk_pacer, niceness, priority
+from shared.kernel.runtime.bulk_pacer import BulkPacer
+from shared.kernel.runtime.priority import give_way, set_patience, take_precedence, waive_precedence
 from shared.web.load_shedding import LoadSheddingMiddleware
 from shared.web.read_your_writes import wait_for_consistency_token
 from tests.kernel.samples import begin_loan_work
 from tests.support.waiting import eventually, run_in_background
 
-TURN_OF_REQUESTS = 1000.05
-TURN_OF_BULK_WORK = 1000.11
 PRINT_NICENESS = """
 import os, pathlib
 from shared.kernel.runtime.niceness import lower_process_priority
@@ -30,12 +28,15 @@ print(os.nice(0), file.read_text().split()[-1] if file.exists() else None)
 
 @pytest.fixture
 def clock(monkeypatch):
-    """The time stands still in the turn of the requests, and other tests' servers have none."""
-    clock = SimpleNamespace(now=TURN_OF_REQUESTS)
+    """The time stands still just after a first turn. The cores are free, and other tests' servers have no requests."""
+    clock = SimpleNamespace(now=1000, waited=0)
+    monkeypatch.setattr(bulk_pacer, "MAX_PAUSE_SECONDS", 0.2)
+    monkeypatch.setattr(bulk_pacer, "read_seconds_waited_for_core", lambda: clock.waited)
     monkeypatch.setattr(priority, "time", SimpleNamespace(monotonic=lambda: clock.now))
     monkeypatch.setattr(priority, "POLL_SECONDS", 0)
-    monkeypatch.setattr(priority, "_pacer", ContentionPacer())
+    monkeypatch.setattr(priority, "_pacer", BulkPacer())
     monkeypatch.setattr(priority, "_precedence_ends", {})
+    priority._pacer.must_pause(clock.now - 0.6, has_requests=False)
     return clock
 
 
@@ -68,12 +69,25 @@ async def test_bulk_work_waits_until_the_request_is_answered(answer):
     assert await finishes(bulk)
 
 
-@pytest.mark.parametrize("later", [TURN_OF_BULK_WORK, TURN_OF_REQUESTS + 1], ids=["its share", "a long request"])
-async def test_bulk_work_does_not_wait_for_ever(answer, clock, later):
+async def test_bulk_work_waits_while_the_cores_are_full_but_not_for_ever(clock):
+    clock.waited = 5
     bulk = asyncio.create_task(give_way())
     assert not await finishes(bulk)
-    clock.now = later
+    clock.now += 0.21
     assert await finishes(bulk)
+
+
+@pytest.mark.parametrize(("patience", "waits"), [(None, False), (300, True)])
+async def test_bulk_command_stops_giving_way_before_its_caller_gives_up(answer, clock, patience, waits):
+    clock.now -= 11
+    with take_precedence():
+        clock.now += 11
+        if patience:
+            set_patience(patience)
+        bulk = asyncio.create_task(give_way())
+        assert await finishes(bulk) is not waits
+    answer.set()
+    await bulk
 
 
 async def test_small_work_does_not_wait(answer):
@@ -118,23 +132,26 @@ async def test_work_in_chunks_gives_way_before_each_load(store, vault, answer, c
     await load
 
 
-@pytest.mark.parametrize(("waited", "pause"), [(0, 0), (0.02, 0.08), (5, 0.3)])
-def test_pause_grows_with_the_wait_for_a_core_and_is_followed_by_work(monkeypatch, waited, pause):
-    samples = iter([7, 7 + waited, 99])
-    monkeypatch.setattr(contention, "read_seconds_waited_for_core", lambda: next(samples))
-    monkeypatch.setattr(contention, "MAX_PAUSE_SECONDS", 0.3)
-    pacer = ContentionPacer()
-    assert not pacer.is_paused(100)
-    assert pacer.is_paused(100.06) == pacer.is_paused(100.06 + max(0, pause - 0.001)) == bool(pause)
-    assert not pacer.is_paused(100.061 + pause)
-    assert not pacer.is_paused(100.1 + pause)
+@pytest.mark.parametrize(
+    ("share_waited", "has_requests", "share_of_time"),
+    [(0, False, 1), (0.25, False, 0.4), (0.9, False, 0.2), (0, True, 0.2), (0.9, True, 0.2)],
+)
+def test_share_of_bulk_work_falls_with_the_load_to_a_fifth(clock, share_waited, has_requests, share_of_time):
+    """A quarter of a turn of 50 ms, times six, is a pause of 75 ms."""
+    pacer, is_working = BulkPacer(), []
+    for millisecond in range(11_000):
+        clock.waited = share_waited * millisecond / 1000
+        is_working.append(not pacer.must_pause(millisecond / 1000, has_requests=has_requests))
+    assert all(is_working[:500])
+    assert sum(is_working[1000:]) / 10_000 == pytest.approx(share_of_time, abs=0.02)
+    assert not any(pacer.must_pause(14 + tenth / 10, has_requests=True) for tenth in range(5))
 
 
 def test_kernel_without_statistics_causes_no_pause(monkeypatch, tmp_path):
-    monkeypatch.setattr(contention, "SCHEDULER_STATISTICS_FILE", file := tmp_path / "schedstat")
-    assert contention.read_seconds_waited_for_core() == 0
+    monkeypatch.setattr(bulk_pacer, "SCHEDULER_STATISTICS_FILE", file := tmp_path / "schedstat")
+    assert bulk_pacer.read_seconds_waited_for_core() == 0
     file.write_text("9000000000 2500000000 31\n")
-    assert contention.read_seconds_waited_for_core() == 2.5
+    assert bulk_pacer.read_seconds_waited_for_core() == 2.5
 
 
 @pytest.mark.parametrize("leads_session", [True, False])

@@ -20,7 +20,7 @@ READ = "/api/intake/v1/cases"
 
 
 async def answer_as(name, scope, receive, send):
-    if scope["path"].endswith("/stuck"):
+    if name == "intake" and scope["path"].endswith("/stuck"):
         await receive()
         await receive()  # until the client gives up
     status, headers = 403 if scope["path"].endswith("/closed") else 200, Headers(scope=scope)

@@ -28,7 +28,7 @@ from shared.telemetry.tracing import continue_trace, current_traceparent
 
 POLL_SECONDS = 1.0
 IDLE_POLL_SECONDS = 5.0
-"""The pause while the service commits nothing. A demo has none, because its clock may jump."""
+"""The pause while the service commits nothing. A demo keeps the short one, because its clock may jump."""
 MAX_BACKOFF_SECONDS = 60.0
 MAX_OUTCOME_DELAY_SECONDS = 1.0
 """How long an outcome waits for the other attempts of its batch."""

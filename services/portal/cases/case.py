@@ -6,6 +6,7 @@ once, and other users always get that.
 
 import asyncio
 from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import dataclass
 from uuid import UUID
 
@@ -77,10 +78,12 @@ class _CaseView:
     def list_services_to_ask(self, state: CaseState) -> list[str]:
         if self.part == "messages":
             return ["intake"]
-        named = state.get("involved_services")
+        named: Sequence[str] = SERVICES_ASKED_AFTER_STATE
         if "active_services" in state and self.part == "case":
             named = state["active_services"]
-        return [service for service in SERVICES_ASKED_AFTER_STATE if not named or service in named]
+        elif "involved_services" in state:
+            named = state["involved_services"]
+        return [service for service in SERVICES_ASKED_AFTER_STATE if service in named]
 
     async def fetch_notice_channels(self) -> object:
         """Return the channels through which messages reach the applicant, or None if the user may not know them."""

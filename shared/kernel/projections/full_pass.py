@@ -12,7 +12,7 @@ from shared.kernel.commands.cache import BYPASS_CACHE
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.projections.fold import JsonRows
 from shared.kernel.projections.projection import ProjectionInput, Projector, load_projection_contexts
-from shared.kernel.runtime.priority import give_way
+from shared.kernel.runtime.priority import LONG_PATIENCE_SECONDS, give_way, set_patience
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest
 from shared.progress import LOG_INTERVAL_SECONDS, track_progress
 from shared.telemetry.log import log
@@ -82,6 +82,7 @@ async def split_into_chunks(projector: Projector, subjects: Sequence[str]) -> li
 
 
 async def compute_chunk(group: Sequence[Projector], subjects: Sequence[str]) -> list[ComputedRows]:
+    set_patience(LONG_PATIENCE_SECONDS)
     stored_events = await group[0].load_events(subjects)
     relevant = [projector.keep_event_groups_relevant_to_projection(stored_events) for projector in group]
     contexts = await load_projection_contexts(group, relevant)

@@ -1,6 +1,7 @@
 """REST routes of the agencies' feed."""
 
 from typing import Annotated
+from uuid import UUID
 
 from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import FileResponse
@@ -47,7 +48,7 @@ async def list_agency_events(
         await get_agency_feed(node).checkpoint.wait_for(newest, MAX_WAIT_SECONDS)
         page = await read_feed_page(node, agency, start, limit)
         has_more = page.is_full or page.end < newest
-    cursor = after.strip() if after and page.end == start else await encode_feed_cursor(node.store, page.end)
+    cursor = str(UUID(after.strip())) if after and page.end == start else await encode_feed_cursor(node.store, page.end)
     return AgencyEventPage(items=[placed.event for placed in page.events], next=cursor, more=has_more)
 
 

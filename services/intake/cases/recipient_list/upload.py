@@ -26,7 +26,7 @@ from services.intake.cases.recipient_list.refusals import ListNamesUploader
 from services.intake.identity.account.known_names import SubmittedNameChecker
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.runtime.priority import give_way
+from shared.kernel.runtime.priority import LONG_PATIENCE_SECONDS, give_way, set_patience
 from shared.tables.check import TableHasInvalidRows, iter_row_batches
 from shared.tables.check_process import validate_table_in_subprocess
 from shared.tables.people import reject_names_differing_from_stored
@@ -99,6 +99,7 @@ class RecipientListUpload(RecipientListImport):
         Raise ListNamesUploader, or TableHasInvalidRows if a row's IIN is on record under another name and the official
         has not confirmed that IIN.
         """
+        set_patience(LONG_PATIENCE_SECONDS)
         comparison, repeated = await self._begin_comparing_names(), list[int]()
         for number, rows in enumerate(iter_row_batches(read_validated_people(rows_path), RECIPIENTS_PER_BATCH)):
             await give_way()

@@ -26,7 +26,7 @@ from shared.contracts.takeover import OldGrant
 from shared.identity.names import can_be_same_person
 from shared.identity.number import compute_check_digit, is_bin
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.runtime.priority import give_way
+from shared.kernel.runtime.priority import LONG_PATIENCE_SECONDS, give_way, set_patience
 from shared.procedure.calculator import Calculator
 from shared.procedure.editions import PublishedEdition
 from shared.procedure.figures import OperatorEnteredReferenceAmounts
@@ -98,6 +98,7 @@ class RowChecker:
         has_queued_spending = any(row.stream.startswith("spending:") for row in self.work.pending_rows)
         self._has_spendings = has_queued_spending or await self.work.store.pool.fetchval(HAS_SPENDINGS_SQL)
         await self._prefetch(batch)
+        set_patience(LONG_PATIENCE_SECONDS)
         checked = []
         for keyed in batch:
             await give_way(len(batch))
