@@ -120,9 +120,8 @@ def find_variables_read(tree: ast.AST) -> Iterator[str]:
 
 def generalise_variable(name: str) -> str:
     """Write a variable that exists once per service as the configuration page does: `UPSTREAM_<SERVICE>`."""
-    return re.sub(
-        "|".join(service.upper() for service in (*list_services(), *FRONTENDS)) + "(?!_INTERFACE)", "<SERVICE>", name
-    )
+    services = "|".join(service.upper() for service in (*list_services(), *FRONTENDS))
+    return re.sub(f"(?:{services})(?!_INTERFACE|_UPSTREAM)", "<SERVICE>", name)
 
 
 def find_used_variables() -> set[str]:
