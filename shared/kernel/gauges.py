@@ -10,7 +10,7 @@ from time import monotonic
 from shared.kernel.runtime.cancellation import raise_if_cancelled
 from shared.kernel.store import restore_guard
 from shared.kernel.store.event_store import START_POSITION, EventStore
-from shared.kernel.subscriptions.notify import sleep_longer_while_idle
+from shared.kernel.subscriptions.notify import sleep_after_round
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, find_checkpoint
 from shared.telemetry import metrics
 
@@ -67,13 +67,13 @@ async def refresh_gauges_forever(store: EventStore, extra_updaters: Iterable[Gau
         *extra_updaters,
     ]
     while True:
-        try:
-            for update in updaters:
-                await update()
-            metrics.mark_gauges_refreshed(store.service)
-        except TRANSIENT_ERRORS:
-            raise_if_cancelled()
-        await sleep_longer_while_idle(store, GAUGE_REFRESH_INTERVAL_SECONDS, IDLE_GAUGE_REFRESH_INTERVAL_SECONDS)
+        async with sleep_after_round(store, GAUGE_REFRESH_INTERVAL_SECONDS, IDLE_GAUGE_REFRESH_INTERVAL_SECONDS):
+            try:
+                for update in updaters:
+                    await update()
+                metrics.mark_gauges_refreshed(store.service)
+            except TRANSIENT_ERRORS:
+                raise_if_cancelled()
 
 
 async def _update_gauges_of_held_back_events(store: EventStore) -> None:

@@ -132,7 +132,9 @@ def find_used_variables() -> set[str]:
     names |= {field.upper() for field in Settings.model_fields}
     names |= {f"SMTP_{field.upper()}" for field in MailSettings.model_fields}
     names |= {f"SMS_{field.upper()}" for field in SmsSettings.model_fields}
-    names |= set(re.findall(r"(?:\$\{|\b(?=(?:PORTAL_)?UPSTREAM_))([A-Z_]+)", (ROOT / "docker-compose.yml").read_text()))
+    names |= set(
+        re.findall(r"(?:\$\{|\b(?=(?:PORTAL_)?UPSTREAM_))([A-Z_]+)", (ROOT / "docker-compose.yml").read_text())
+    )
     return set(map(generalise_variable, names))
 
 

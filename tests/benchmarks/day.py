@@ -5,16 +5,27 @@ import os
 import sys
 import time
 from collections import Counter
-from collections.abc import Awaitable, Callable
-from dataclasses import dataclass
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager
+from dataclasses import dataclass, field
 from functools import partial
+from itertools import repeat
 from pathlib import Path
 
 from shared.web.connection_capacity import raise_open_file_limit
 from tests.benchmarks.day_casework import STAGES
 from tests.benchmarks.day_filling import FILLING_COMMIT, FillingSize, run_region
 from tests.benchmarks.day_offices import POSTS_OF_AN_OFFICE
-from tests.benchmarks.day_requests import ENDED_CASE, OWN_CASE, REGISTER, REQUEST_KINDS, WAITING_CASE, WORK, WorkingDay
+from tests.benchmarks.day_requests import (
+    ENDED_CASE,
+    OWN_CASE,
+    REGISTER,
+    REQUEST_KINDS,
+    WAITING_CASE,
+    WORK,
+    RequestKind,
+    WorkingDay,
+)
 from tests.benchmarks.day_trial import Trial, run_timed_trial, run_trial_beside, search_highest_rate
 from tests.benchmarks.framework import DEFAULT_BASELINE_NAME, Metric, Report, RunOptions
 from tests.benchmarks.processes import CpuMeter
@@ -65,7 +76,7 @@ class MeasuredDay:
     milliseconds_by_page: dict[str, float]
     cost: Trial
     megabytes: Counter[str]
-    pay_runs: list[Trial]
+    pay_runs: list[Trial] = field(default_factory=list)
 
     def list_figures(self) -> list[tuple[str, str, float]]:
         """If no trial passed, the highest rate is the lowest one tried, which is an upper bound."""
@@ -109,27 +120,29 @@ class DayRunner:
     size: DaySize
     count_lost_connections: Callable[[], int]
 
-    async def measure(self) -> MeasuredDay:
-        day, size = self.day, self.size
-        _announce("warming up")
+    async def warm_up(self) -> None:
         for kind in REQUEST_KINDS:
-            await kind.send(day)
-        _announce("measuring the rest, the pages and the cost of a request")
-        rest = await self._run(partial(run_timed_trial, day, 0, size.rest_seconds))
-        pages = await self._measure_pages(rest)
-        cost = await self._run(partial(run_timed_trial, day, COST_RATE, size.cost_seconds))
-        megabytes = day.region.stack.read_memory_megabytes()
+            await kind.send(self.day)
+
+    async def run_at(self, rate: float, seconds: float) -> Trial:
+        return await self._run(partial(run_timed_trial, self.day, rate, seconds))
+
+    async def measure_page(self, kind: RequestKind, rest: Trial) -> float:
+        """Open one kind of page in a row. Each case is opened for the first time."""
+        meter = CpuMeter(self.day.region.stack.pid, compute_cpu_per_second(rest))
+        async with self.day.region.agencies.poll_feeds():
+            return await meter.measure_calls([partial(kind.send, self.day)] * self.size.views_per_page)
+
+    async def run_pay_runs(self, measured: MeasuredDay) -> None:
         _announce("paying")
-        first_rate = 1000 * (os.cpu_count() or 1) * FIRST_TRIAL_CPU_SHARE / compute_request_cpu(cost, rest)
-        payers = iter(day.region.offices)
+        day, filling, payers = self.day, self.size.filling, iter(self.day.region.offices)
+        spare_cpu = 1000 * (os.cpu_count() or 1) * FIRST_TRIAL_CPU_SHARE
+        first_rate = spare_cpu / compute_request_cpu(measured.cost, measured.rest)
 
         async def run_beside_pay_run(rate: float) -> Trial:
-            return await self._run(
-                lambda: run_trial_beside(day, rate, day.pay(next(payers), size.filling.pay_list_lines))
-            )
+            return await self._run(lambda: run_trial_beside(day, rate, day.pay(next(payers), filling.pay_list_lines)))
 
-        pay_runs = await search_highest_rate(run_beside_pay_run, first_rate, size.filling.pay_lists)
-        return MeasuredDay(rest, pages, cost, megabytes, pay_runs)
+        measured.pay_runs = await search_highest_rate(run_beside_pay_run, first_rate, filling.pay_lists)
 
     async def _run(self, run_trial: Callable[[], Awaitable[Trial]]) -> Trial:
         """Begin when the workers and the browsers have finished with the previous trial."""
@@ -144,17 +157,9 @@ class DayRunner:
         _announce(trial.describe())
         return trial
 
-    async def _measure_pages(self, rest: Trial) -> dict[str, float]:
-        """Open each kind of page in a row. Each case is opened for the first time."""
-        meter = CpuMeter(self.day.region.stack.pid, compute_cpu_per_second(rest))
-        async with self.day.region.agencies.poll_feeds():
-            return {
-                kind.title: await meter.measure_calls([partial(kind.send, self.day)] * self.size.views_per_page)
-                for kind in MEASURED_PAGES
-            }
 
-
-async def measure_release(release: Path, size: DaySize) -> MeasuredDay:
+@asynccontextmanager
+async def start_day(release: Path, size: DaySize) -> AsyncIterator[DayRunner]:
     _announce("starting a copy of the filled installation; the day's first run fills it")
     async with run_region(release, size.filling) as region:
         day = WorkingDay(region)
@@ -162,16 +167,43 @@ async def measure_release(release: Path, size: DaySize) -> MeasuredDay:
         _announce(f"storing {size.copies:,} ended cases")
         await store_copies(region.stack.postgres, [case.id for case in day.list_cases("ended")], size.copies)
         async with day.connect_everybody(size.cabinets) as count_lost_connections:
-            return await DayRunner(day, size, count_lost_connections).measure()
+            yield DayRunner(day, size, count_lost_connections)
+
+
+async def measure_costs(size: DaySize, *sides: DayRunner) -> list[MeasuredDay]:
+    """Measure all sides at the same time, because a machine's speed drifts by more than the releases differ."""
+    _announce("warming up")
+    await asyncio.gather(*(side.warm_up() for side in sides))
+    _announce("measuring the rest, the pages and the cost of a request")
+    rests = await asyncio.gather(*(side.run_at(0, size.rest_seconds) for side in sides))
+    pages = {
+        kind.title: await asyncio.gather(*map(DayRunner.measure_page, sides, repeat(kind), rests))
+        for kind in MEASURED_PAGES
+    }
+    costs = await asyncio.gather(*(side.run_at(COST_RATE, size.cost_seconds) for side in sides))
+    return [
+        MeasuredDay(
+            rests[place],
+            {title: used[place] for title, used in pages.items()},
+            costs[place],
+            side.day.region.stack.read_memory_megabytes(),
+        )
+        for place, side in enumerate(sides)
+    ]
 
 
 async def measure(scale: RunOptions) -> Report:
     raise_open_file_limit()
     size, beside, earlier = QUICK_SIZE if scale.quick else FULL_SIZE, scale.beside or DEFAULT_BASELINE_NAME, None
-    if scale.beside:
-        with extract_release(scale.beside) as release:
-            earlier = await measure_release(release, size)
-    today = await measure_release(CHECKOUT, size)
+    async with start_day(CHECKOUT, size) as todays_side:
+        if scale.beside:
+            with extract_release(scale.beside) as release:
+                async with start_day(release, size) as earlier_side:
+                    today, earlier = await measure_costs(size, todays_side, earlier_side)
+                    await earlier_side.run_pay_runs(earlier)
+        else:
+            [today] = await measure_costs(size, todays_side)
+        await todays_side.run_pay_runs(today)
     metrics = [Metric(name, unit, product_values=[value], beside=beside) for name, unit, value in today.list_figures()]
     for metric, (*_, value) in zip(metrics, earlier.list_figures() if earlier else (), strict=False):
         metric.baseline_values.append(value)
@@ -201,4 +233,6 @@ def _describe_method(size: DaySize) -> list[str]:
         "were due. A rate passes if 99 % of the pages take under a second and nothing fails.",
         f"CPU per request and memory are measured at {COST_RATE:g} requests a second. The CPU time is that of all processes, "
         "less what they use at rest. It includes the live pages' reloads. The load generator shares the cores.",
+        "Two releases are measured at the same time. Only their pay runs follow each other: first the earlier release's, "
+        "while the other one rests, and then today's alone.",
     ]

@@ -19,7 +19,7 @@ from shared.kernel.store.read_scope import fetch_once_per_scope, leave_read_scop
 from shared.kernel.store.read_your_writes import has_reached_stream_version
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import pacing, subscription
-from shared.kernel.subscriptions.notify import sleep_longer_while_idle
+from shared.kernel.subscriptions.notify import sleep_after_round
 from tests.kernel.loan_projection import LOANS, build_projector, has_renewals, record_loan_opened, record_loan_renewed
 from tests.kernel.processes import connect_processes
 from tests.kernel.samples import (
@@ -96,11 +96,20 @@ async def test_idle_subscription_polls_less_often_until_it_is_woken(
 
 
 async def test_commit_ends_an_idle_sleep(store: EventStore) -> None:
-    sleeping = asyncio.create_task(sleep_longer_while_idle(store, 0, FOREVER_SECONDS))
+    async def run_empty_round() -> None:
+        async with sleep_after_round(store, 0, FOREVER_SECONDS):
+            pass
+
+    sleeping = asyncio.create_task(run_empty_round())
     await asyncio.sleep(0.01)
     assert not sleeping.done()
     await append_rows(store, build_row("loan:abai", 1))
     await asyncio.wait_for(sleeping, TEST_TIMEOUT_SECONDS)
+
+
+async def test_commit_during_a_round_prevents_an_idle_sleep(store: EventStore) -> None:
+    async with asyncio.timeout(TEST_TIMEOUT_SECONDS), sleep_after_round(store, 0, FOREVER_SECONDS):
+        await append_rows(store, build_row("loan:abai", 1))
 
 
 async def test_scope_repeats_a_query_only_after_a_command(store: EventStore) -> None:

@@ -20,7 +20,7 @@ from shared.case.refusals import UnknownApplication
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import Conflict
-from shared.kernel.subscriptions.notify import sleep_longer_while_idle
+from shared.kernel.subscriptions.notify import sleep_after_round
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing
 from shared.telemetry.log import log_failure
 from shared.telemetry.spans import mark_span_failed, start_span
@@ -52,15 +52,16 @@ async def run_delivery_loop(
     not_before: dict[UUID, datetime] = {}
     while True:
         try:
-            now = datetime.now(UTC)
-            not_before = {message: until for message, until in not_before.items() if until > now}
-            await send_pending(now, not_before)
+            async with sleep_after_round(node.store, period, 0 if node.is_demonstration else IDLE_POLL_SECONDS):
+                now = datetime.now(UTC)
+                not_before = {message: until for message, until in not_before.items() if until > now}
+                await send_pending(now, not_before)
             pause = period
         except MailServerUnavailable as error:
             log_failure("mail-server-away", error, reason=str(error), pause=pause)
             CHANNEL_COUNTERS["email", "server-away"].inc()
             pause = min(2 * pause, MAX_BACKOFF_SECONDS)
-        await sleep_longer_while_idle(node.store, pause, 0 if node.is_demonstration else IDLE_POLL_SECONDS)
+            await asyncio.sleep(pause)
 
 
 class AttemptOutcome(NamedTuple):

@@ -18,7 +18,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store.event_store import OWN_INTEGRATION_EVENTS_FILTER, START_POSITION, Conflict, EventStorePosition
-from shared.kernel.subscriptions.notify import sleep_longer_while_idle
+from shared.kernel.subscriptions.notify import sleep_after_round
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, find_checkpoint
 from shared.telemetry.log import log_failure
 from shared.telemetry.metrics import OVERDUE_STEPS
@@ -37,15 +37,13 @@ async def run_escalation_loop(node: ServiceNode) -> None:
     """
     written_position: EventStorePosition | None = None
     while True:
-        if written_position is None or await _has_work_queue_projection_caught_up(node, written_position):
-            written_position = (
-                await node.store.get_head_position(OWN_INTEGRATION_EVENTS_FILTER)
-                if node.store.duties.has_main_duty and await escalate_overdue_actions(node)
-                else None
-            )
-        await sleep_longer_while_idle(
-            node.store, POLL_SECONDS, POLL_SECONDS if node.is_demonstration else IDLE_POLL_SECONDS
-        )
+        async with sleep_after_round(node.store, POLL_SECONDS, 0 if node.is_demonstration else IDLE_POLL_SECONDS):
+            if written_position is None or await _has_work_queue_projection_caught_up(node, written_position):
+                written_position = (
+                    await node.store.get_head_position(OWN_INTEGRATION_EVENTS_FILTER)
+                    if node.store.duties.has_main_duty and await escalate_overdue_actions(node)
+                    else None
+                )
 
 
 async def _has_work_queue_projection_caught_up(node: ServiceNode, written_position: EventStorePosition) -> bool:

@@ -5,7 +5,8 @@ serialise all commits in the cluster. A notification may be lost, so subscribers
 """
 
 import asyncio
-from collections.abc import Callable, Sequence
+from collections.abc import AsyncIterator, Callable, Sequence
+from contextlib import asynccontextmanager
 from typing import Any
 
 from shared.kernel.commands import cache
@@ -94,11 +95,13 @@ async def wait_for_wakeup(wakeup: asyncio.Event, timeout_seconds: float) -> bool
         return False
 
 
-async def sleep_longer_while_idle(store: EventStore, seconds: float, idle_seconds: float) -> None:
-    """Sleep for `seconds`. If the service commits nothing meanwhile, sleep on until it does, or `idle_seconds` have passed."""
+@asynccontextmanager
+async def sleep_after_round(store: EventStore, seconds: float, idle_seconds: float) -> AsyncIterator[None]:
+    """Sleep for `seconds` after the block, and on for up to `idle_seconds` if nothing was committed since it began."""
     committed = asyncio.Event()
     store.reader_wakeups.add(committed)
     try:
+        yield
         await asyncio.sleep(seconds)
         await wait_for_wakeup(committed, idle_seconds - seconds)
     finally:
