@@ -28,9 +28,10 @@ x-ours: &ours
     interval: 10s
     timeout: 5s
     retries: 3
+  cpu_shares: 1024  # the default, but some engines scale a stated weight down
   deploy: {resources: {limits: {cpus: "1", memory: 1G}}}
 
-# A quarter of the default weight, so that pages go first when the cores are full.
+# A quarter of the others' weight, so that pages go first when the cores are full.
 x-background: &background
   cpu_shares: 256
 
@@ -141,7 +142,7 @@ services:
       provision: {condition: service_completed_successfully}
 
   intake-worker:
-    <<: [*ours, *background]
+    <<: [*background, *ours]
     command: [process, worker, intake]
     environment: {<<: [*surroundings, *database, *broker], LISTEN: "${INTAKE_WORKER_LISTEN:-0.0.0.0:8000}"}
     secrets: [postgres-intake, postgres-demonstration, kafka-intake, secret, signing-key.pub]
@@ -157,7 +158,7 @@ services:
     depends_on: *provisioned
 
   expertise-worker:
-    <<: [*ours, *background]
+    <<: [*background, *ours]
     command: [process, worker, expertise]
     environment: {<<: [*surroundings, *database, *broker], LISTEN: "${EXPERTISE_WORKER_LISTEN:-0.0.0.0:8000}"}
     secrets: [postgres-expertise, postgres-demonstration, kafka-expertise, secret, signing-key.pub]
@@ -171,7 +172,7 @@ services:
     depends_on: *provisioned
 
   commission-worker:
-    <<: [*ours, *background]
+    <<: [*background, *ours]
     command: [process, worker, commission]
     environment: {<<: [*surroundings, *database, *broker], LISTEN: "${COMMISSION_WORKER_LISTEN:-0.0.0.0:8000}"}
     secrets: [postgres-commission, postgres-demonstration, kafka-commission, secret, signing-key.pub]
@@ -185,7 +186,7 @@ services:
     depends_on: *provisioned
 
   notification-worker:
-    <<: [*ours, *background]
+    <<: [*background, *ours]
     command: [process, worker, notification]
     environment: {<<: [*surroundings, *database, *broker, *mail], LISTEN: "${NOTIFICATION_WORKER_LISTEN:-0.0.0.0:8000}"}
     secrets: [postgres-notification, postgres-demonstration, kafka-notification, smtp-password, sms-password, secret, signing-key.pub]
@@ -199,7 +200,7 @@ services:
     depends_on: *provisioned
 
   scoring-worker:
-    <<: [*ours, *background]
+    <<: [*background, *ours]
     command: [process, worker, scoring]
     environment: {<<: [*surroundings, *database, *broker], LISTEN: "${SCORING_WORKER_LISTEN:-0.0.0.0:8000}"}
     secrets: [postgres-scoring, postgres-demonstration, kafka-scoring, secret, signing-key.pub]
@@ -241,7 +242,7 @@ services:
 
   # Runs one `reglament backup` or `reglament restore`. Only this container sees the home folder, so it runs as its owner.
   maintenance:
-    <<: [*once, *background]
+    <<: [*background, *once]
     profiles: [maintenance]
     restart: "no"
     user: ${HOME_OWNER:-1000:1000}

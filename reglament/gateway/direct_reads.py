@@ -1,7 +1,8 @@
 """Send the portal's reads straight to the services' processes. The gateway would cost a tenth of a page's CPU time."""
 
+import logging
 from collections.abc import Mapping
-from contextlib import suppress
+from time import monotonic
 
 import httpcore
 import httpx
@@ -12,8 +13,11 @@ from reglament.gateway.upstreams import UpstreamUrls, load_upstream_tls_context
 from services.portal.api_client import JSON_MEDIA_TYPE
 from services.portal.http_client import PooledTransport
 from shared.http_pool import HttpConnectionPool
+from shared.telemetry.log import log
 
 ERRORS_THAT_THE_GATEWAY_HANDLES = (httpcore.NetworkError, httpcore.ProtocolError, httpcore.ConnectTimeout)
+RETRY_AFTER_SECONDS = 10.0
+"""How long a process that failed is left to the gateway, so that not every read waits for it."""
 
 
 class DirectReadTransport(PooledTransport):
@@ -26,11 +30,15 @@ class DirectReadTransport(PooledTransport):
         super().__init__()
         self._upstreams = {api: upstreams[name] for api, name in SERVICE_BY_API_NAME.items() if name in upstreams}
         self._direct = HttpConnectionPool(load_upstream_tls_context())
+        self._avoided_until: dict[str, float] = {}
 
     async def handle_async_request(self, request: httpx.Request) -> httpx.Response:
-        if base := self._choose_upstream(request):
-            with suppress(*ERRORS_THAT_THE_GATEWAY_HANDLES):
+        if (base := self._choose_upstream(request)) and monotonic() >= self._avoided_until.get(base, 0):
+            try:
                 return await self._read_directly(httpcore.URL(base), request)
+            except ERRORS_THAT_THE_GATEWAY_HANDLES as error:
+                self._avoided_until[base] = monotonic() + RETRY_AFTER_SECONDS
+                log("direct-read-failed", level=logging.WARNING, upstream=base, error=type(error).__name__)
         return await super().handle_async_request(request)
 
     def _choose_upstream(self, request: httpx.Request) -> str | None:

@@ -12,7 +12,7 @@ from reglament.gateway.portal_proxy import PortalProxy
 from reglament.gateway.proxy_http import ServiceProxy
 from reglament.gateway.upstreams import PORTAL_UPSTREAM_NAME, UPSTREAM_NAMES, UpstreamUrls
 from shared.contracts.topics import SERVICES
-from shared.environment import ConfigurationError, is_http_url
+from shared.environment import ConfigurationError
 from shared.kernel.runtime.disk_space import DISK_FULL_REASON
 
 SERVICE_BY_API_NAME = {**{service: service for service in SERVICES}, "cabinet": "notification", "agencies": "intake"}
@@ -26,34 +26,31 @@ def read_upstream_urls() -> dict[str, UpstreamUrls]:
 
     Raises ConfigurationError.
     """
-    found = {s: UpstreamUrls(os.environ.get(f"UPSTREAM_{s.upper()}") or f"http://{s}-api:8000") for s in UPSTREAM_NAMES}
-    for service, urls in found.items():
-        for url in urls.iter_urls_round_robin():
-            _require_usable_upstream(f"UPSTREAM_{service.upper()}", url)
-    return found
+    return {name: _read_upstreams(f"UPSTREAM_{name.upper()}", f"http://{name}-api:8000") for name in UPSTREAM_NAMES}
 
 
 def read_portal_upstream_urls() -> dict[str, UpstreamUrls]:
     """Return the URLs of the services that the portal may read without the gateway. Raises ConfigurationError."""
-    found = {}
-    for service in SERVICES:
-        if setting := os.environ.get(variable := f"PORTAL_UPSTREAM_{service.upper()}"):
-            found[service] = UpstreamUrls(setting)
-            for url in found[service].iter_urls_round_robin():
-                _require_usable_upstream(variable, url)
-    return found
+    variables = {service: f"PORTAL_UPSTREAM_{service.upper()}" for service in SERVICES}
+    return {service: _read_upstreams(variable) for service, variable in variables.items() if os.environ.get(variable)}
 
 
-def _require_usable_upstream(variable: str, url: str) -> None:
-    if not is_http_url(url):
+def _read_upstreams(variable: str, default: str = "") -> UpstreamUrls:
+    try:
+        upstreams = UpstreamUrls(os.environ.get(variable) or default)
+    except (OSError, UnicodeError):
+        raise ConfigurationError(f"{variable}: after `file:`, name a readable text file in UTF-8") from None
+    except ValueError:
         raise ConfigurationError(
             f"{variable}: write http://host:port or https://host:port, with commas between several URLs"
-        )
-    if url.startswith("https:") and (authorities := os.environ.get("SSL_CERT_FILE")):
+        ) from None
+    uses_tls = any(url.startswith("https:") for url in upstreams.iter_urls_round_robin())
+    if uses_tls and (authorities := os.environ.get("SSL_CERT_FILE")):
         try:  # OpenSSL itself ignores a file that it cannot read, and every request would then fail.
             ssl.create_default_context(cafile=authorities)
         except OSError:
             raise ConfigurationError(f"SSL_CERT_FILE: {authorities} is missing or holds no PEM certificate") from None
+    return upstreams
 
 
 class ServiceProxies:

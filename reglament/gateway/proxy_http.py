@@ -47,7 +47,7 @@ TRANSPORT_ERRORS = (httpcore.NetworkError, httpcore.ProtocolError, httpcore.Time
 DEFAULT_TIMEOUTS_SECONDS = {"connect": 2.0, "pool": 5.0, "write": 30.0, "read": 60.0}
 CONSISTENCY_CHECK_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": CONSISTENCY_CHECK_TIMEOUT_SECONDS}
 IMPORT_AND_REBUILD_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 3600.0}
-DOWNLOAD_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 600.0}
+FILE_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 600.0}
 PROBE_TIMEOUT_SECONDS = 2.0
 MAX_CONCURRENT_PROBES = 10
 DOWNLOAD_PATH_PATTERN = re.compile(r"\.(xlsx|pdf|zip)$|/(papers|pay-lists|documents)/|/(archive|paper|papers)$")
@@ -127,14 +127,15 @@ class ServiceProxy:
 
 
 def choose_timeouts(scope: Scope) -> dict[str, float]:
-    """Return the proxy's timeouts for a request. Consistency checks, rebuilds, imports and downloads get longer ones.
+    """Return the proxy's timeouts for a request. Consistency checks, rebuilds, imports and files get longer ones.
 
     A check or a rebuild may scan a whole event store, and an imported spreadsheet may have 100,000 rows.
     """
     if scope["path"].endswith(("/imports", "/rebuild")) or "/imports/" in scope["path"]:
         return IMPORT_AND_REBUILD_TIMEOUTS_SECONDS
-    if DOWNLOAD_PATH_PATTERN.search(scope["path"]):
-        return DOWNLOAD_TIMEOUTS_SECONDS
+    is_upload = any(name == b"content-type" and value.startswith(b"multipart/") for name, value in scope["headers"])
+    if is_upload or DOWNLOAD_PATH_PATTERN.search(scope["path"]):
+        return FILE_TIMEOUTS_SECONDS
     return CONSISTENCY_CHECK_TIMEOUTS_SECONDS if "/checks/" in scope["path"] else DEFAULT_TIMEOUTS_SECONDS
 
 

@@ -1,5 +1,6 @@
 """The gateway's list of URLs for the processes of a service."""
 
+import logging
 import ssl
 from collections.abc import Iterator
 from contextlib import suppress
@@ -9,6 +10,8 @@ from pathlib import Path
 from typing import Literal, get_args
 
 from shared.contracts.services import Service
+from shared.environment import is_http_url
+from shared.telemetry.log import log
 from shared.tls import allow_self_made_certificate_authority
 
 UPSTREAM_FILE_SETTING_PREFIX = "file:"
@@ -28,18 +31,20 @@ class UpstreamUrls:
     """Base URLs of a service's processes.
 
     Configured as comma-separated URLs, or as `file:/path` to a file with one URL per line, which is reloaded when it
-    changes.
+    changes. A change that cannot be used is ignored.
     """
 
     def __init__(self, setting: str) -> None:
+        """Raises ValueError, or OSError for a file that exists but cannot be read."""
         self._file = (
             Path(setting.removeprefix(UPSTREAM_FILE_SETTING_PREFIX))
             if setting.startswith(UPSTREAM_FILE_SETTING_PREFIX)
             else None
         )
-        self._urls = [] if self._file else [url.strip().rstrip("/") for url in setting.split(",") if url.strip()]
+        self._urls = [] if self._file else _parse_urls(setting)
         self._file_mtime_ns = 0
         self._call_counter = count()
+        self._read_file_if_changed()
 
     def iter_urls_round_robin(self) -> Iterator[str]:
         """Yield each URL once, starting with a different one on every call."""
@@ -48,7 +53,21 @@ class UpstreamUrls:
         return (urls[(first + i) % len(urls)] for i in range(len(urls)))
 
     def _load_urls(self) -> list[str]:
+        try:
+            self._read_file_if_changed()
+        except (OSError, ValueError) as error:
+            log("upstream-file-ignored", level=logging.WARNING, file=str(self._file), error=type(error).__name__)
+        return self._urls
+
+    def _read_file_if_changed(self) -> None:
         with suppress(FileNotFoundError):
             if self._file and (changed := self._file.stat().st_mtime_ns) != self._file_mtime_ns:
-                self._urls, self._file_mtime_ns = self._file.read_text().split(), changed
-        return self._urls
+                self._file_mtime_ns = changed
+                self._urls = _parse_urls(self._file.read_text("utf-8-sig"))
+
+
+def _parse_urls(text: str) -> list[str]:
+    urls = [url.rstrip("/") for url in text.replace(",", " ").split()]
+    if not all(url.isascii() and is_http_url(url) for url in urls):
+        raise ValueError("not a list of URLs")
+    return urls

@@ -53,10 +53,10 @@ class ReadBatches:
         if self._waiting.get(api_path) is waiting:
             del self._waiting[api_path]
         try:
-            results = await self._send(api_path, [read for read, _ in waiting])
+            results = list(zip(waiting, await self._send(api_path, [read for read, _ in waiting]), strict=True))
         except Exception as error:
-            results = [error] * len(waiting)
-        for (_, answer), result in zip(waiting, results, strict=True):
+            results = [(one, error) for one in waiting]
+        for (_, answer), result in results:
             if answer.cancelled():
                 continue
             if isinstance(result, Exception):

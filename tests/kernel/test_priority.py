@@ -11,7 +11,13 @@ import pytest
 from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.kernel.runtime import bulk_pacer, niceness, priority
 from shared.kernel.runtime.bulk_pacer import BulkPacer
-from shared.kernel.runtime.priority import give_way, set_patience, take_precedence, waive_precedence
+from shared.kernel.runtime.priority import (
+    give_way,
+    set_patience,
+    take_precedence,
+    waive_precedence,
+    work_without_pauses,
+)
 from shared.web.load_shedding import LoadSheddingMiddleware
 from shared.web.read_your_writes import wait_for_consistency_token
 from tests.kernel.samples import begin_loan_work
@@ -77,17 +83,23 @@ async def test_bulk_work_waits_while_the_cores_are_full_but_not_for_ever(clock):
     assert await finishes(bulk)
 
 
-@pytest.mark.parametrize(("patience", "waits"), [(None, False), (300, True)])
+@pytest.mark.parametrize(("patience", "waits"), [((), False), ((300,), True), ((0, 300), False)])
 async def test_bulk_command_stops_giving_way_before_its_caller_gives_up(answer, clock, patience, waits):
     clock.now -= 11
     with take_precedence():
         clock.now += 11
-        if patience:
-            set_patience(patience)
+        for seconds in patience:
+            set_patience(seconds)
         bulk = asyncio.create_task(give_way())
         assert await finishes(bulk) is not waits
     answer.set()
     await bulk
+
+
+async def test_work_that_everybody_waits_for_does_not_wait(answer):
+    with work_without_pauses():
+        set_patience(300)
+        assert await finishes(asyncio.create_task(give_way()))
 
 
 async def test_small_work_does_not_wait(answer):

@@ -10,6 +10,7 @@ import pytest
 from services.portal.api_client import ApiClient, ApiError, none_if_forbidden_or_not_found
 from services.portal.cases.documents import download_case_document
 from services.portal.document_ids import find_document, get_document_id
+from services.portal.read_batches import Read, ReadBatches
 from shared.web.batched_reads import MAX_PART_LENGTH, MAX_PARTS
 from tests.portal.api_types import GENERATED_FILE, generate
 
@@ -34,6 +35,12 @@ async def api(sent):
 
     async with httpx.AsyncClient(transport=httpx.MockTransport(respond)) as http:
         yield ApiClient(http, "http://api", None, "en", "a browser")
+
+
+async def test_batch_with_too_few_answers_fails_instead_of_hanging():
+    batches = ReadBatches(AsyncMock(return_value=[]))
+    with pytest.raises(ValueError, match="shorter"):
+        await asyncio.wait_for(batches.add(INTAKE, Read(f"{INTAKE}/a", False)), 10)
 
 
 async def test_reads_that_start_together_reach_each_api_in_one_request(api, sent):

@@ -82,6 +82,21 @@ async def test_gateway_takes_a_read_whose_process_is_down_or_crashes(exits, serv
         assert (await (await connect(gateway, intake=urls)).read(READ))["by"] == "gateway"
 
 
+async def test_process_that_failed_is_left_alone_for_a_while(exits, serve, connect, monkeypatch):
+    attempts = []
+
+    async def crash(reader, writer):
+        attempts.append(True)
+        await close_without_response(reader, writer)
+
+    crashing = await exits.enter_async_context(await asyncio.start_server(crash, "127.0.0.1", 0))
+    api = await connect(await serve("gateway"), intake=f"http://127.0.0.1:{crashing.sockets[0].getsockname()[1]}")
+    for now, expected in ((100, 1), (109, 1), (110, 2)):
+        monkeypatch.setattr("reglament.gateway.direct_reads.monotonic", lambda now=now: now)
+        assert (await api.read(READ))["by"] == "gateway"
+        assert len(attempts) == expected
+
+
 async def test_read_that_hangs_is_not_sent_again(serve, connect):
     api = await connect(await serve("gateway"), intake=await serve("intake"))
     api.http.timeout = 0.05

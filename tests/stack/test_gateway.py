@@ -9,8 +9,10 @@ import httpx
 import pytest
 from starlette.types import Receive, Scope, Send
 
+from reglament.gateway.proxies import read_upstream_urls
 from reglament.gateway.proxy_http import build_forwarded_headers, choose_timeouts
 from reglament.gateway.upstreams import UpstreamUrls
+from shared.environment import ConfigurationError
 from tests.stack.gateway_helpers import (
     close_without_response,
     gateway_to_intake,
@@ -47,7 +49,7 @@ class TestWhenTheServiceAnswers:
         assert echo.scopes[0]["raw_path"] == b"/api/intake/v1/a%2Fb/%D0%B6"
         assert echo.scopes[0]["query_string"] == b"number=KRG%2F1&x=+"
 
-    def test_only_store_checks_rebuilds_imports_and_downloads_get_a_long_timeout(self) -> None:
+    def test_only_store_checks_rebuilds_imports_and_files_get_a_long_timeout(self) -> None:
         paths = (
             "checks/effects",
             "evaluations/1/imports",
@@ -55,8 +57,10 @@ class TestWhenTheServiceAnswers:
             "evaluations/1/sheet.xlsx",
             "views/a/rebuild",
         )
-        seconds = [choose_timeouts({"path": f"/api/intake/v1/{path}"})["read"] for path in paths]
+        seconds = [choose_timeouts({"path": f"/api/intake/v1/{path}", "headers": []})["read"] for path in paths]
         assert seconds == [600, 3600, 60, 600, 3600]
+        upload = [(b"content-type", b"multipart/form-data; boundary=x")]
+        assert choose_timeouts({"path": "/api/intake/v1/applications/1/people", "headers": upload})["read"] == 600
 
     async def test_unknown_api_path_is_not_forwarded(self) -> None:
         echo = RecordingApp()
@@ -230,3 +234,17 @@ class TestUpstreams:
         upstreams_file.write_text("http://c:3\n")
         os.utime(upstreams_file, ns=(1, 1))
         assert list(upstreams.iter_urls_round_robin()) == ["http://c:3"]
+
+    @pytest.mark.parametrize(
+        "content", [b"a:1", b"http://a:99999", "http://a:1/путь".encode(), "http://a:1".encode("utf-16")]
+    )
+    def test_unusable_file_of_upstreams_is_ignored_later_but_stops_a_start(self, tmp_path, monkeypatch, content):
+        (file := tmp_path / "upstreams").write_text("http://b:2/\r\n", "utf-8-sig")
+        upstreams = UpstreamUrls(f"file:{file}")
+        file.write_bytes(content)
+        os.utime(file, ns=(1, 1))
+        assert list(upstreams.iter_urls_round_robin()) == ["http://b:2"]
+        for path in (file, tmp_path):
+            monkeypatch.setenv("UPSTREAM_INTAKE", f"file:{path}")
+            with pytest.raises(ConfigurationError, match="UPSTREAM_INTAKE"):
+                read_upstream_urls()

@@ -13,6 +13,7 @@ from shared.kernel.postgres.collation import enforce_code_point_collation
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.projections.full_pass import ComputedRows, run_full_pass
 from shared.kernel.projections.projection import Projection, Projector, insert_rows
+from shared.kernel.runtime.priority import work_without_pauses
 from shared.kernel.store.event_store import EventStore, EventStorePosition
 from shared.kernel.subscriptions.held_events import save_held_back_events
 
@@ -41,7 +42,8 @@ async def ensure_read_model_built(*projectors: Projector) -> None:
     if outdated := await list_outdated(projectors):  # the usual case needs no connection for the lock
         async with lock_read_models(outdated[0].store, (p.projection.name for p in outdated)) as connection:
             if outdated := await list_outdated(outdated):
-                await _build_and_swap(connection, outdated)
+                with work_without_pauses():  # The service cannot answer until then.
+                    await _build_and_swap(connection, outdated)
 
 
 async def rebuild_read_model(*projectors: Projector) -> int:

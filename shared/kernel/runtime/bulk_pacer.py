@@ -8,7 +8,7 @@ from pathlib import Path
 SCHEDULER_STATISTICS_FILE = Path("/proc/thread-self/schedstat")
 NANOSECONDS_PER_SECOND = 10**9
 FIRST_TURN_SECONDS = 0.5
-"""Work that ends within this time, such as the effects of a sitting, never pauses."""
+"""Work that ends within this time, such as the effects of a sitting, pauses only beside other bulk work."""
 TURN_SECONDS = 0.05
 MAX_PAUSE_SECONDS = 0.2
 """So bulk work has at least a fifth of the time, whatever the load."""

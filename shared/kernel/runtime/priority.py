@@ -55,9 +55,19 @@ def waive_precedence() -> None:
 
 
 def set_patience(seconds: float) -> None:
-    """Let the current request's bulk work give way until this long after the request began."""
-    if request := _current_request.get():
+    """Let the current request's bulk work give way until this long after the request began. Zero is final."""
+    if (request := _current_request.get()) and request.patience_seconds:
         request.patience_seconds = seconds
+
+
+@contextmanager
+def work_without_pauses() -> Iterator[None]:
+    """For bulk work that everybody waits for."""
+    token = _current_request.set(_Request(time.monotonic(), patience_seconds=0))
+    try:
+        yield
+    finally:
+        _current_request.reset(token)
 
 
 async def give_way(item_count: int = MIN_BULK_ITEMS) -> None:
