@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from starlette.responses import Response
 
-from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
+from services.portal.api_client import ApiError, none_if_forbidden_or_not_found, none_if_unavailable
 from services.portal.api_types import (
     CaseConclusionResponse,
     ExpertConclusionVersionResponse,
@@ -41,7 +41,7 @@ async def fetch_case_expertise(
 async def fetch_examination(visit: PortalRequestContext, application: PathValue) -> ExpertExaminationResponse | None:
     if not (visit.works_at_institute or {"executor", "head", "auditor"} & set(visit.roles)):
         return None
-    return await none_if_forbidden_or_not_found(
+    return await none_if_unavailable(
         visit.api.read("/api/expertise/v1/expertises/{application}", application=application)
     )
 
