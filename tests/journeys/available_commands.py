@@ -36,7 +36,7 @@ MESSAGE_COMMANDS = ("write-to-office", "write-to-applicant", "ask-applicant", "a
 """Both sides send the same request, and each is offered it under one of these names."""
 SAMPLE_VALUES_BY_FORMAT = {
     "digits": "900101300017",
-    "tel": "+77015550123",
+    "tel": "+77015550987",
     "email": "aliya@example.kz",
     "money": "3000000",
 }

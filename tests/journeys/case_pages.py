@@ -64,7 +64,7 @@ def compare_pages_after_each_action(
 
     async def perform_and_compare(act):
         state = await perform(act)
-        for handle in next(readers):
+        for handle in next(readers) if driver.application else ():
             reader = await (driver.get_applicant_client() if handle == "applicant" else driver.stage.get_client(handle))
             if difference := await find_difference_from_plain_page(installation, reader, driver.application):
                 problems.append(f"After {act.do}, the page of {handle} differs: {difference}")

@@ -11,14 +11,18 @@ FIELDS_OF_WORK_BESIDE_STEPS = ("result", "hearing", "pauses", "succession", "tak
 
 
 def list_active_services(state: Mapping[str, Any]) -> list[str]:
-    """Commission has work in a case after its last step, such as payments. Expertise has none, except to end a pause.
+    """Commission has work in a case after its last step, such as payments. Expertise has none, except to end a
+    pause, or to write further letters after an inquiry.
 
     A grant that was taken over has its money at commission, although its timeline shows no step there.
     """
     awaited, passed = _find_services(state, "open"), _find_services(state, "timeline")
     if (takeover := state.get("takeover")) and takeover["decided_on"]:
         passed.add("commission")
-    return sorted(SERVICES_OF_EVERY_CASE | awaited | (passed if state["pauses"] else passed - {"expertise"}))
+    has_inquired = not state["result"] and any(entry["outcome"] == "asked" for entry in state["timeline"])
+    if not (state["pauses"] or has_inquired):
+        passed.discard("expertise")
+    return sorted(SERVICES_OF_EVERY_CASE | awaited | passed)
 
 
 def list_involved_services(state: Mapping[str, Any]) -> list[str]:

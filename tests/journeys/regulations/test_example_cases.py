@@ -73,7 +73,11 @@ CASES_WITH_PAPER_SITTINGS = [
 
 ALL_HANDLES = ("applicant", *(person.handle for person in DEMO_OFFICIALS))
 CASE_HANDLERS = ("clerk", "executor", "head")
-CASES_WITH_COMPARED_PAGES = [("example-2026/hardship", "complaint"), ("karaganda-2019/new-business-ideas", "refused")]
+CASES_WITH_COMPARED_PAGES = [
+    ("example-2026/hardship", "complaint"),
+    ("karaganda-2019/new-business-ideas", "refused"),
+    ("sozak-2015/hardship", "papers-asked"),
+]
 
 
 COMMAND_CHECKED_CASE = ("karaganda-2019/new-business-ideas", "refused")
