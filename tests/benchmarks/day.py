@@ -96,7 +96,7 @@ class MeasuredDay:
         verdict = "" if any(trial.has_passed for trial in self.pay_runs) else " None passed."
         return [
             f"{title}, slow pages in each pay run: {'; '.join(map(Trial.describe, self.pay_runs))}.{verdict}",
-            f"{title}, slow pages at {self.cost.describe()}, beside {self.cost.reloads} reloads. Shares of the CPU: {shares}.",
+            f"{title}, shares of the CPU beside {self.cost.reloads} reloads and {self.cost.errors.total()} errors: {shares}.",
         ]
 
 
@@ -233,6 +233,6 @@ def _describe_method(size: DaySize) -> list[str]:
         "were due. A rate passes if 99 % of the pages take under a second and nothing fails.",
         f"CPU per request and memory are measured at {COST_RATE:g} requests a second. The CPU time is that of all processes, "
         "less what they use at rest. It includes the live pages' reloads. The load generator shares the cores.",
-        "Two releases are measured at the same time. Only their pay runs follow each other: first the earlier release's, "
+        "Two releases are measured at the same time, which nearly fills two cores. Only their pay runs follow each other: first the earlier release's, "
         "while the other one rests, and then today's alone.",
     ]

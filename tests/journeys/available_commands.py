@@ -36,7 +36,7 @@ MESSAGE_COMMANDS = ("write-to-office", "write-to-applicant", "ask-applicant", "a
 """Both sides send the same request, and each is offered it under one of these names."""
 SAMPLE_VALUES_BY_FORMAT = {
     "digits": "900101300017",
-    "tel": "+77015550987",
+    "tel": "+77015550123",
     "email": "aliya@example.kz",
     "money": "3000000",
 }
@@ -253,6 +253,8 @@ class CommandCheckingDriver(ExampleCaseDriver):
         person.values_by_field = {"iban": "KZ75125KZT2069100100"}
         if command["name"] in ("strike-person", "record-share-sent-back"):
             person.values_by_field["number"] = self.applicant.people[0][0]
+        if command["name"] == "correct-phone":
+            person.values_by_field["phone"] = "+77015550987"
         for person.fill_optional, person.choice_index in ((False, 0), (True, 0), (True, -1)):
             try:
                 answer = await person.submit(command)
