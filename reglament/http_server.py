@@ -48,6 +48,11 @@ class _WebSocketProtocol(WebSocketsSansIOProtocol):
         if self.close_sent:
             self.handshake_complete = True
 
+    def shutdown(self) -> None:
+        """Uvicorn would raise for a socket that its client has just closed, and leave the others open."""
+        if not self.transport.is_closing():
+            super().shutdown()
+
 
 def bind_socket(host: str, port: int) -> socket.socket:
     """Return a TCP socket bound to the address. Raises OSError if it is in use, or OverflowError for a bad port.

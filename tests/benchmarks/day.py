@@ -233,6 +233,6 @@ def _describe_method(size: DaySize) -> list[str]:
         "were due. A rate passes if 99 % of the pages take under a second and nothing fails.",
         f"CPU per request and memory are measured at {COST_RATE:g} requests a second. The CPU time is that of all processes, "
         "less what they use at rest. It includes the live pages' reloads. The load generator shares the cores.",
-        "Two releases are measured at the same time, which nearly fills two cores. Only their pay runs follow each other: first the earlier release's, "
-        "while the other one rests, and then today's alone.",
+        "Two releases are measured at the same time, which nearly fills two cores. Only their pay runs follow each other: "
+        "first the earlier release's, while the other one rests, and then today's alone.",
     ]

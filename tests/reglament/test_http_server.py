@@ -5,12 +5,15 @@ from collections.abc import AsyncIterator, Iterable, Iterator
 from contextlib import asynccontextmanager
 
 from starlette.types import Receive, Scope, Send
+from websockets import InvalidState
+from websockets.asyncio.client import connect
 
 from reglament.http_server import bind_socket, serve_app
 
 SMALL_CHUNK_BYTES = 10_000
 LARGE_CHUNK_BYTES = 65_536
 TIMEOUT_SECONDS = 20
+MASKED_CLOSE_FRAME = b"\x88\x80\0\0\0\0"
 
 
 async def body_length_app(scope: Scope, receive: Receive, send: Send) -> None:
@@ -112,3 +115,21 @@ class TestRequestParsing:
 
     async def test_non_http_request_is_rejected(self) -> None:
         assert (await send_in_pieces([b"HELO there\r\n\r\n"]))[0] == 400
+
+
+async def test_server_stops_although_a_client_has_just_closed_its_websocket() -> None:
+    stopped = asyncio.get_running_loop().create_future()
+
+    async def app(scope, receive, send) -> None:
+        await receive()
+        await send({"type": "websocket.accept"})
+        connection = receive.__self__
+        connection.data_received(MASKED_CLOSE_FRAME)
+        try:
+            stopped.set_result(connection.shutdown())
+        except InvalidState as error:
+            stopped.set_exception(error)
+
+    with bind_socket("127.0.0.1", 0) as listener:
+        async with serve_app(app, listener), connect(f"ws://127.0.0.1:{listener.getsockname()[1]}", proxy=None):
+            await asyncio.wait_for(stopped, TIMEOUT_SECONDS)
