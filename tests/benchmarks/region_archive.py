@@ -7,6 +7,9 @@ Kafka nor folded again.
 
 import asyncio
 from collections import Counter
+from contextlib import suppress
+
+import asyncpg
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from tests.benchmarks.case_copies import ID_COLUMN_NAMES, LIST_READ_MODEL_COLUMNS_SQL, connect_to_service
@@ -67,11 +70,21 @@ async def _copy_cases(postgres: EmbeddedPostgres, service: str, originals: list[
         for first in range(1, copies + 1, COPIES_PER_TRANSACTION):
             last = min(copies, first + COPIES_PER_TRANSACTION - 1)
             for statement in statements:
-                await connection.execute(statement, first, last, PREFIX_COUNT // (copies + 1))
+                await _execute_despite_deadlocks(connection, statement, first, last, PREFIX_COUNT // (copies + 1))
         await connection.execute("vacuum analyze")
         await connection.execute("checkpoint")
     finally:
         await connection.close()
+
+
+async def _execute_despite_deadlocks(
+    connection: "asyncpg.Connection[asyncpg.Record]", statement: str, *values: int
+) -> None:
+    """A worker may update the same totals in another order."""
+    while True:
+        with suppress(asyncpg.DeadlockDetectedError):
+            await connection.execute(statement, *values)
+            return
 
 
 def _copy_column(table: str, name: str, type_name: str) -> str:
