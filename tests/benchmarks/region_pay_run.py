@@ -50,6 +50,6 @@ class PayRun:
     async def _report_as_paid(self, treasury: Client, order: str) -> None:
         today = self.casework.office.last_day.isoformat()
         lines = [line async for page in treasury.pages(order) for line in page["items"]]
-        assert len(lines) == self.lines
+        assert len(lines) == self.lines, len(lines)
         outcomes = [{"line": line["line"], "outcome": "paid", "on": today} for line in lines]
         await treasury.command(f"{order}/outcomes", {"lines": outcomes})
