@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from reglament.gateway.upstreams import PORTAL_UPSTREAM_NAME, UpstreamName
+from reglament.gateway.upstream_names import PORTAL_UPSTREAM_NAME, UpstreamName
 from shared.contracts.services import Service
 
 if TYPE_CHECKING:

@@ -10,7 +10,8 @@ from starlette.types import ASGIApp
 
 from reglament.gateway.portal_proxy import PortalProxy
 from reglament.gateway.proxy_http import ServiceProxy
-from reglament.gateway.upstreams import PORTAL_UPSTREAM_NAME, UPSTREAM_NAMES, UpstreamUrls
+from reglament.gateway.upstream_names import PORTAL_UPSTREAM_NAME, UPSTREAM_NAMES
+from reglament.gateway.upstreams import UpstreamUrls
 from shared.contracts.topics import SERVICES
 from shared.environment import ConfigurationError
 from shared.kernel.runtime.disk_space import DISK_FULL_REASON

@@ -7,18 +7,12 @@ from contextlib import suppress
 from functools import cache
 from itertools import count
 from pathlib import Path
-from typing import Literal, get_args
 
-from shared.contracts.services import Service
 from shared.environment import is_http_url
 from shared.telemetry.log import log
 from shared.tls import allow_self_made_certificate_authority
 
 UPSTREAM_FILE_SETTING_PREFIX = "file:"
-PORTAL_UPSTREAM_NAME = "portal"
-UpstreamName = Literal[Service, "portal"]
-UPSTREAM_NAMES: tuple[str, ...] = get_args(UpstreamName)
-"""The names of the backends to which the gateway forwards requests: the services and the portal."""
 
 
 @cache
@@ -41,7 +35,7 @@ class UpstreamUrls:
             if setting.startswith(UPSTREAM_FILE_SETTING_PREFIX)
             else None
         )
-        self._urls = [] if self._file else _parse_urls(setting)
+        self._urls = [] if self._file else _check_urls(setting.split(","))
         self._file_mtime_ns = 0
         self._call_counter = count()
         self._read_file_if_changed()
@@ -63,11 +57,11 @@ class UpstreamUrls:
         with suppress(FileNotFoundError):
             if self._file and (changed := self._file.stat().st_mtime_ns) != self._file_mtime_ns:
                 self._file_mtime_ns = changed
-                self._urls = _parse_urls(self._file.read_text("utf-8-sig"))
+                self._urls = _check_urls(self._file.read_text("utf-8-sig").split())
 
 
-def _parse_urls(text: str) -> list[str]:
-    urls = [url.rstrip("/") for url in text.replace(",", " ").split()]
+def _check_urls(texts: list[str]) -> list[str]:
+    urls = [text.strip().rstrip("/") for text in texts if text.strip()]
     if not all(url.isascii() and is_http_url(url) for url in urls):
         raise ValueError("not a list of URLs")
     return urls

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal, NoReturn, get_args
 
 import typer
 
-from reglament.gateway.upstreams import PORTAL_UPSTREAM_NAME, UPSTREAM_NAMES, UpstreamName
+from reglament.gateway.upstream_names import PORTAL_UPSTREAM_NAME, UPSTREAM_NAMES, UpstreamName
 from reglament.output import JsonOutputOption, print_result
 from reglament.storage.home_folder import find_data_folder
 from shared.contracts.services import SERVICES

@@ -28,7 +28,7 @@ from reglament.foreground import (
     read_port,
     stop_on_sigterm,
 )
-from reglament.gateway.upstreams import UPSTREAM_NAMES
+from reglament.gateway.upstream_names import UPSTREAM_NAMES
 from reglament.operator_files import validate_operator_files_and_warn
 from reglament.settings import Settings
 from reglament.stack.compose import load_compose_services
