@@ -12,7 +12,6 @@ from functools import partial
 from pathlib import Path
 from statistics import median
 
-from reglament.client.stuck import stuck
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.web.connection_capacity import raise_open_file_limit
 from tests.benchmarks.framework import DEFAULT_BASELINE_NAME, Goal, Metric, Report, RunOptions, percentile
@@ -145,8 +144,6 @@ class TrialRunner:
         days = list[Trial]()
         while not days or (not days[-1].has_passed and rate >= size.search.lowest_rate):
             await self.pay_run.import_recipients()
-            while (await stuck(self.day.stack.operator))["waiting"]:
-                await asyncio.sleep(1)
             await self.agencies.catch_up()
             paying = asyncio.create_task(self.pay_run.pay_after(size.day_seconds / 20))
             days.append(await self.run(rate, size.day_seconds, ends_at_failure=True))
