@@ -76,6 +76,7 @@ class HardshipCase:
 
     async def begin_sitting(self, at: str = "2026-03-04 10:00") -> str:
         office = self.office
+        await office.wait_until_processed()  # A sitting's commands take the case's benefits from a read model.
         agenda = {"starts_at": local_time(at), "place": "3", "agenda": [self.id]}
         sitting = await office.post_ok(EXECUTOR, "/sittings", body=office.body, **agenda)
         self.move_clock(at)

@@ -28,7 +28,7 @@ import os, pathlib
 from shared.kernel.runtime.niceness import lower_process_priority
 lower_process_priority(); lower_process_priority()
 file = pathlib.Path('/proc/self/autogroup')
-print(os.nice(0), file.read_text().split()[-1] if file.exists() else None)
+print(os.nice(0), *(file.read_text().split()[-1:] if file.exists() else ()))
 """
 
 
@@ -168,9 +168,10 @@ def test_kernel_without_statistics_causes_no_pause(monkeypatch, tmp_path):
 
 @pytest.mark.parametrize("leads_session", [True, False])
 def test_background_process_lowers_its_weight_once_and_only_that_of_its_own_session(leads_session):
+    """The file is empty in the machine's first session, and missing if the kernel does not group by session."""
     file = niceness.SESSION_NICENESS_FILE
-    ours = file.read_text().split()[-1] if file.exists() else "None"
+    ours = file.read_text().split()[-1:] if file.exists() else []
     printed = subprocess.check_output(
         [sys.executable, "-c", PRINT_NICENESS], start_new_session=leads_session, text=True
     )
-    assert printed.split() == [str(max(6, os.nice(0))), "6" if leads_session and file.exists() else ours]
+    assert printed.split() == [str(max(6, os.nice(0))), *(["6"] if leads_session and file.exists() else ours)]
