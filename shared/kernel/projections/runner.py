@@ -17,6 +17,7 @@ from shared.contracts.intake import ApplicantErased
 from shared.kernel.commands import cache as cache_module
 from shared.kernel.commands.chunks import split_into_chunks
 from shared.kernel.projections.fold import JsonRows
+from shared.kernel.projections.overtaking import Lookahead
 from shared.kernel.projections.projection import (
     INSERT_ROWS_SQL,
     ProjectionInput,
@@ -123,6 +124,14 @@ async def run_projections(
     async def process_batch(batch: SubscriptionBatch) -> None:
         for part in split_batch(batch, find_subject_to_load):
             await process_part(part)
+            await fold_overtaking_events(part)
+
+    async def fold_overtaking_events(handled: SubscriptionBatch) -> None:
+        names = [name for name in handled.names if name in by_name]
+        if names and (rows := await lookahead.find_overtaking_events(handled)):
+            changes = await _compute_read_model_changes([by_name[name] for name in names], rows, [], {})
+            await _commit_read_model_changes(store, SubscriptionBatch(names, handled.last, handled.last, []), changes)
+            store.notify_commit(has_new_events=False)
 
     async def find_steady_subjects(rows: Sequence[EventRow], held_back: Sequence[HeldBackEvent]) -> Mapping[str, Any]:
         subjects = set(map(find_subject_to_load, rows)) - {None, *(held.subject for held in held_back)}
@@ -154,6 +163,7 @@ async def run_projections(
 
     names = [*by_name, *([reactor.name] if reactor else [])]
     event_filter = projectors[0].projection.event_filter
+    lookahead = Lookahead(store, event_filter, find_subject_to_load)
     await run_subscriptions(store, names, process_batch, event_filter=event_filter, pacer=pacer)
 
 

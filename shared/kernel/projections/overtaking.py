@@ -1,0 +1,52 @@
+"""Finds the events of single commands that queue behind bulk work, so that the read models can show them first.
+
+A fold reads all stored events of its subject, so it may run early. The subscription still handles every event in order.
+
+Why: docs/decisions/0051-let-people-go-before-bulk-work.md
+"""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+
+from pydantic_core import from_json
+
+from shared.kernel.runtime.priority import MIN_BULK_ITEMS
+from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore, EventStorePosition
+from shared.kernel.subscriptions.subscription import SubscriptionBatch
+
+MAX_EVENTS_READ_AHEAD = 2_000
+MAX_OVERTAKING_EVENTS = 50
+"""After an outage, most waiting events are those of single commands. Folding them all twice would prolong it."""
+
+
+@dataclass(slots=True)
+class Lookahead:
+    """Reads each waiting event once. A command and the reactions to it share a correlation id."""
+
+    store: EventStore
+    event_filter: str
+    get_subject: Callable[[EventRow], str | None]
+    _read_to: EventStorePosition = START_POSITION
+
+    async def find_overtaking_events(self, handled: SubscriptionBatch) -> list[EventRow]:
+        """Return nothing unless the batch that was just handled held bulk work."""
+        if len(handled.rows) < MIN_BULK_ITEMS or not (bulk := self._find_bulk_commands(handled.rows)):
+            return []
+        after = max(self._read_to, handled.last)
+        ahead, _, _ = await self.store.poll_events(after, self.event_filter, MAX_EVENTS_READ_AHEAD)
+        self._read_to = ahead[-1].global_position if ahead else after
+        left_in_line = {"", *bulk, *self._find_bulk_commands(ahead)}
+        single = [row for row in ahead if self.get_subject(row) and _get_correlation_id(row) not in left_in_line]
+        return single[-MAX_OVERTAKING_EVENTS:]
+
+    def _find_bulk_commands(self, rows: Iterable[EventRow]) -> set[str]:
+        subjects_by_command = defaultdict[str, set[str]](set)
+        for row in rows:
+            subjects_by_command[_get_correlation_id(row)].add(row.subject or row.stream)
+        return {command for command, subjects in subjects_by_command.items() if len(subjects) >= MIN_BULK_ITEMS}
+
+
+def _get_correlation_id(row: EventRow) -> str:
+    """The id is empty if no request caused the event, as when a deadline passes."""
+    return str(from_json(row.meta).get("correlation", ""))
