@@ -9,7 +9,6 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from functools import partial
-from itertools import repeat
 from pathlib import Path
 
 from shared.web.connection_capacity import raise_open_file_limit
@@ -42,7 +41,10 @@ MEASURED_PAGES = (WAITING_CASE, ENDED_CASE, OWN_CASE, WORK, REGISTER)
 
 @dataclass(frozen=True)
 class DaySize:
-    """`rest_seconds` is a multiple of the sockets' heartbeat interval, and `cost_seconds` gives a whole set of requests."""
+    """`rest_seconds` is a multiple of the sockets' heartbeat interval, and `cost_seconds` gives a whole set of requests.
+
+    There is at least one cabinet for each case.
+    """
 
     filling: FillingSize
     copies: int
@@ -63,41 +65,11 @@ FULL_SIZE = DaySize(
 QUICK_SIZE = DaySize(
     FillingSize(2, dict.fromkeys(STAGES, 3), pay_lists=1, pay_list_lines=10),
     copies=100,
-    cabinets=50,
+    cabinets=60,
     rest_seconds=3,
     views_per_page=3,
     cost_seconds=8,
 )
-
-
-@dataclass
-class MeasuredDay:
-    rest: Trial
-    milliseconds_by_page: dict[str, float]
-    cost: Trial
-    megabytes: Counter[str]
-    pay_runs: list[Trial] = field(default_factory=list)
-
-    def list_figures(self) -> list[tuple[str, str, float]]:
-        """If no trial passed, the highest rate is the lowest one tried, which is an upper bound."""
-        passed = [trial.rate for trial in self.pay_runs if trial.has_passed]
-        highest = max(passed, default=min(trial.rate for trial in self.pay_runs))
-        return [
-            ("highest rate during a pay run", "requests/s", highest),
-            ("CPU per request", "ms", compute_request_cpu(self.cost, self.rest)),
-            ("CPU at rest", "ms/s", compute_cpu_per_second(self.rest)),
-            ("memory", "MB", self.megabytes.total()),
-            *((f"CPU of {title}", "ms", used) for title, used in self.milliseconds_by_page.items()),
-        ]
-
-    def describe(self, title: str) -> list[str]:
-        used = self.cost.cpu_milliseconds
-        shares = ", ".join(f"{name} {share / used.total():.0%}" for name, share in used.most_common())
-        verdict = "" if any(trial.has_passed for trial in self.pay_runs) else " None passed."
-        return [
-            f"{title}, slow pages in each pay run: {'; '.join(map(Trial.describe, self.pay_runs))}.{verdict}",
-            f"{title}, shares of the CPU beside {self.cost.reloads} reloads and {self.cost.errors.total()} errors: {shares}.",
-        ]
 
 
 def compute_cpu_per_second(trial: Trial) -> float:
@@ -116,33 +88,66 @@ def _announce(stage: str) -> None:
 
 @dataclass
 class DayRunner:
+    """Measures one release, and keeps its figures."""
+
     day: WorkingDay
     size: DaySize
     count_lost_connections: Callable[[], int]
+    rest: Trial = field(init=False)
+    cost: Trial = field(init=False)
+    megabytes: int = field(init=False)
+    milliseconds_by_page: dict[str, float] = field(default_factory=dict)
+    pay_runs: list[Trial] = field(default_factory=list)
 
     async def warm_up(self) -> None:
         for kind in REQUEST_KINDS:
             await kind.send(self.day)
 
-    async def run_at(self, rate: float, seconds: float) -> Trial:
-        return await self._run(partial(run_timed_trial, self.day, rate, seconds))
+    async def measure_rest(self) -> None:
+        self.rest = await self._run(partial(run_timed_trial, self.day, 0, self.size.rest_seconds))
 
-    async def measure_page(self, kind: RequestKind, rest: Trial) -> float:
+    async def measure_page(self, kind: RequestKind) -> None:
         """Open one kind of page in a row. Each case is opened for the first time."""
-        meter = CpuMeter(self.day.region.stack.pid, compute_cpu_per_second(rest))
+        meter = CpuMeter(self.day.region.stack.pid, compute_cpu_per_second(self.rest))
         async with self.day.region.agencies.poll_feeds():
-            return await meter.measure_calls([partial(kind.send, self.day)] * self.size.views_per_page)
+            views = [partial(kind.send, self.day)] * self.size.views_per_page
+            self.milliseconds_by_page[kind.title] = await meter.measure_calls(views)
 
-    async def run_pay_runs(self, measured: MeasuredDay) -> None:
+    async def measure_cost(self) -> None:
+        self.cost = await self._run(partial(run_timed_trial, self.day, COST_RATE, self.size.cost_seconds))
+        self.megabytes = self.day.region.stack.read_memory_megabytes().total()
+
+    async def run_pay_runs(self) -> None:
         _announce("paying")
         day, filling, payers = self.day, self.size.filling, iter(self.day.region.offices)
         spare_cpu = 1000 * (os.cpu_count() or 1) * FIRST_TRIAL_CPU_SHARE
-        first_rate = spare_cpu / compute_request_cpu(measured.cost, measured.rest)
+        first_rate = spare_cpu / compute_request_cpu(self.cost, self.rest)
 
         async def run_beside_pay_run(rate: float) -> Trial:
             return await self._run(lambda: run_trial_beside(day, rate, day.pay(next(payers), filling.pay_list_lines)))
 
-        measured.pay_runs = await search_highest_rate(run_beside_pay_run, first_rate, filling.pay_lists)
+        self.pay_runs = await search_highest_rate(run_beside_pay_run, first_rate, filling.pay_lists)
+
+    def list_figures(self) -> list[tuple[str, str, float]]:
+        """If no trial passed, the highest rate is the lowest one tried, which is an upper bound."""
+        by_rate = sorted(self.pay_runs, key=lambda trial: trial.rate)
+        passed = [trial for trial in by_rate if trial.has_passed] or by_rate[:1]
+        return [
+            ("highest rate during a pay run", "requests/s", passed[-1].rate),
+            ("CPU per request", "ms", compute_request_cpu(self.cost, self.rest)),
+            ("CPU at rest", "ms/s", compute_cpu_per_second(self.rest)),
+            ("memory", "MB", self.megabytes),
+            *((f"CPU of {title}", "ms", used) for title, used in self.milliseconds_by_page.items()),
+        ]
+
+    def describe(self, title: str) -> list[str]:
+        used = self.cost.cpu_milliseconds
+        shares = ", ".join(f"{name} {share / used.total():.0%}" for name, share in used.most_common())
+        verdict = "" if any(trial.has_passed for trial in self.pay_runs) else " None passed."
+        return [
+            f"{title}, pay runs: {'; '.join(map(Trial.describe, self.pay_runs))}.{verdict}",
+            f"{title}, shares of the CPU beside {self.cost.reloads} reloads and {self.cost.errors.total()} errors: {shares}.",
+        ]
 
     async def _run(self, run_trial: Callable[[], Awaitable[Trial]]) -> Trial:
         """Begin when the workers and the browsers have finished with the previous trial."""
@@ -170,40 +175,26 @@ async def start_day(release: Path, size: DaySize) -> AsyncIterator[DayRunner]:
             yield DayRunner(day, size, count_lost_connections)
 
 
-async def measure_costs(size: DaySize, *sides: DayRunner) -> list[MeasuredDay]:
+async def measure_costs(*sides: DayRunner) -> None:
     """Measure all sides at the same time, because a machine's speed drifts by more than the releases differ."""
-    _announce("warming up")
-    await asyncio.gather(*(side.warm_up() for side in sides))
-    _announce("measuring the rest, the pages and the cost of a request")
-    rests = await asyncio.gather(*(side.run_at(0, size.rest_seconds) for side in sides))
-    pages = {
-        kind.title: await asyncio.gather(*map(DayRunner.measure_page, sides, repeat(kind), rests))
-        for kind in MEASURED_PAGES
-    }
-    costs = await asyncio.gather(*(side.run_at(COST_RATE, size.cost_seconds) for side in sides))
-    return [
-        MeasuredDay(
-            rests[place],
-            {title: used[place] for title, used in pages.items()},
-            costs[place],
-            side.day.region.stack.read_memory_megabytes(),
-        )
-        for place, side in enumerate(sides)
-    ]
+    _announce("warming up, and measuring the rest, the pages and the cost of a request")
+    pages = [partial(DayRunner.measure_page, kind=kind) for kind in MEASURED_PAGES]
+    for step in (DayRunner.warm_up, DayRunner.measure_rest, *pages, DayRunner.measure_cost):
+        await asyncio.gather(*map(step, sides))
 
 
 async def measure(scale: RunOptions) -> Report:
     raise_open_file_limit()
     size, beside, earlier = QUICK_SIZE if scale.quick else FULL_SIZE, scale.beside or DEFAULT_BASELINE_NAME, None
-    async with start_day(CHECKOUT, size) as todays_side:
+    async with start_day(CHECKOUT, size) as today:
         if scale.beside:
             with extract_release(scale.beside) as release:
-                async with start_day(release, size) as earlier_side:
-                    today, earlier = await measure_costs(size, todays_side, earlier_side)
-                    await earlier_side.run_pay_runs(earlier)
+                async with start_day(release, size) as earlier:
+                    await measure_costs(today, earlier)
+                    await earlier.run_pay_runs()
         else:
-            [today] = await measure_costs(size, todays_side)
-        await todays_side.run_pay_runs(today)
+            await measure_costs(today)
+        await today.run_pay_runs()
     metrics = [Metric(name, unit, product_values=[value], beside=beside) for name, unit, value in today.list_figures()]
     for metric, (*_, value) in zip(metrics, earlier.list_figures() if earlier else (), strict=False):
         metric.baseline_values.append(value)
@@ -230,7 +221,8 @@ def _describe_method(size: DaySize) -> list[str]:
         f"Of {sum(kind.share for kind in REQUEST_KINDS)} requests: {mix}. Pages come from the portal, and commands use the API.",
         f"In a pay run, a list of {size.filling.pay_list_lines} imported benefits is drawn and downloaded, and a treasury reads "
         "and confirms it. It ends when the cabinets show that. Meanwhile requests arrive at random, and are timed from when they "
-        "were due. A rate passes if 99 % of the pages take under a second and nothing fails.",
+        "were due. A rate passes if 99 % of the pages take under a second and nothing fails. The time for messages is the longest "
+        "that one took to reach an open cabinet.",
         f"CPU per request and memory are measured at {COST_RATE:g} requests a second. The CPU time is that of all processes, "
         "less what they use at rest. It includes the live pages' reloads. The load generator shares the cores.",
         "Two releases are measured at the same time, which nearly fills two cores. Only their pay runs follow each other: "

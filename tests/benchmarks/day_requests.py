@@ -1,6 +1,7 @@
 """Part of the `day` benchmark: the requests of a working day, their shares, and the connections that stay open."""
 
 import asyncio
+import time
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from contextlib import asynccontextmanager
@@ -17,13 +18,14 @@ from shared.contracts.payment_orders import build_pay_list_order_path
 from shared.documents.sample_scan import build_marked_pdf
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from tests.benchmarks.case_copies import connect_to_service
-from tests.benchmarks.crowd import ClientPool
+from tests.benchmarks.crowd import ClientPool, RawSocketClient
 from tests.benchmarks.day_casework import POST_BY_STAGE, STAGES, Case, Casework
 from tests.benchmarks.day_filling import RunningRegion
 from tests.benchmarks.day_offices import POSTS_OF_AN_OFFICE, get_today
 from tests.benchmarks.day_people import REQUEST_TIMEOUT_SECONDS
 
 CABINET_SOCKET = "/api/cabinet/v1/live"
+CABINET_TIMEOUT_SECONDS = 60
 SCAN_BYTES = 2_000_000
 PRINTED_DOCUMENTS_PER_CASE = 4
 CASES_PER_SITTING = 3
@@ -36,8 +38,10 @@ class WorkingDay:
 
     region: RunningRegion
     reload_outcomes: Counter[str] = field(default_factory=Counter)
+    cabinet_seconds: list[float] = field(default_factory=list)
     _random: Random = field(default_factory=lambda: Random(1))
     _accounts: dict[str, UUID] = field(default_factory=dict)
+    _cabinets: dict[str, RawSocketClient] = field(default_factory=dict)
     _scans: list[tuple[Case, str]] = field(default_factory=list)
     _turns: Counter[str] = field(default_factory=Counter)
 
@@ -57,6 +61,7 @@ class WorkingDay:
         accounts = islice(cycle(self._accounts.values()), cabinet_count)
         hellos = [{"token": self._browsers.make_applicant_token(account)} for account in accounts]
         cabinets, streams = ClientPool(self.region.stack.url.port or 0, CABINET_SOCKET, hellos), []
+        self._cabinets = dict(zip(self._accounts, cabinets.readers, strict=False))
         try:
             await cabinets.open()
             for casework in self.region.offices:
@@ -151,9 +156,13 @@ class WorkingDay:
         await self._browsers.get(case.executor).open_page(f"/cases/{case.id}/documents/{digest}")
 
     async def write_to_applicant(self) -> None:
+        """Wait until the applicant's open cabinet shows it."""
         case = self._random.choice(self._take_turn("message").waiting["send"])
-        message = {"text": "Анықтаманы әкеліңіз."}
+        message, cabinet, sent_at = {"text": "Анықтаманы әкеліңіз."}, self._cabinets[case.id], time.perf_counter()
+        cabinet.expect_frames(1)
         await self._browsers.get(case.executor).send_command(f"{get_application_path(case.id)}/messages", message)
+        await asyncio.wait_for(cabinet.target_reached.wait(), CABINET_TIMEOUT_SECONDS)
+        self.cabinet_seconds.append(time.perf_counter() - sent_at)
 
     async def register(self) -> None:
         await self._take_turn("registration").register(self._browsers)

@@ -30,6 +30,7 @@ class Trial:
     rate: float
     request_count: int = 0
     page_seconds: list[float] = field(default_factory=list)
+    cabinet_seconds: list[float] = field(default_factory=list)
     errors: Counter[str] = field(default_factory=Counter)
     reloads: int = 0
     duration_seconds: float = 0
@@ -45,7 +46,9 @@ class Trial:
 
     def describe(self) -> str:
         errors = "".join(f", {count} × {error}" for error, count in self.errors.items())
-        return f"{self.rate:.1f}/s for {self.duration_seconds:.0f} s: {self.slow_pages} of {len(self.page_seconds)}{errors}"
+        pages = f"{self.slow_pages} of {len(self.page_seconds)} pages slow"
+        messages = f", messages within {max(self.cabinet_seconds):.1f} s" if self.cabinet_seconds else ""
+        return f"{self.rate:.1f}/s for {self.duration_seconds:.0f} s: {pages}{messages}{errors}"
 
     async def time_request(self, day: WorkingDay, kind: RequestKind, due_at: float) -> None:
         self.request_count += 1
@@ -53,7 +56,7 @@ class Trial:
             await kind.send(day)
         except httpx.HTTPStatusError as error:
             self.errors[f"{kind.title} got {error.response.status_code}"] += 1
-        except (Answered, httpx.TransportError, IndexError) as error:  # IndexError: the earlier steps are stuck.
+        except (Answered, httpx.TransportError, TimeoutError, IndexError) as error:  # IndexError: steps are stuck.
             self.errors[f"{kind.title} raised {type(error).__name__}"] += 1
         else:
             self.page_seconds += [time.perf_counter() - due_at] if kind.is_page else []
@@ -84,6 +87,7 @@ async def _run_trial(day: WorkingDay, trial: Trial, offsets: Iterable[float], un
     """Send a request at each offset, whether or not the earlier ones have been answered."""
     stack, end = day.region.stack, asyncio.ensure_future(until)
     day.reload_outcomes.clear()
+    day.cabinet_seconds = trial.cabinet_seconds
     cpu_before, started_at = stack.read_cpu_milliseconds(), time.perf_counter()
     async with asyncio.TaskGroup() as requests:
         for offset, kind in zip(offsets, _deal_requests(Random(trial.rate)), strict=False):
