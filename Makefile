@@ -7,7 +7,7 @@ TEST_WORKERS ?= auto
 PYTEST_PARALLEL = $(BIN)/pytest -n $(TEST_WORKERS) --no-loadscope-reorder $(ARGS)
 
 .DEFAULT_GOAL := help
-.PHONY: help install run demo stack docs screenshots bundle quick test-area test package-tests test-system test-all coverage prerequisites browser prometheus torture simulate fuzz fuzz-rules bench lint types lock audit clean
+.PHONY: help install run demo stack docs screenshots bundle quick test-area test package-tests test-system test-docker test-all coverage prerequisites browser prometheus torture simulate fuzz fuzz-rules bench lint types lock audit clean
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 15
@@ -52,7 +52,7 @@ types: $(VENV)/.installed-test ## check types with mypy in strict mode
 	@$(BIN)/mypy
 
 # The tests start hundreds of Python processes. Let them share compiled bytecode.
-quick test-area test package-tests test-system test-all coverage torture simulate: export PYTHONDONTWRITEBYTECODE :=
+quick test-area test package-tests test-system test-docker test-all coverage torture simulate: export PYTHONDONTWRITEBYTECODE :=
 
 quick: lint types ## run lint, types and the tests that need no server or browser
 	@$(PYTEST_PARALLEL) -q -m "not server"
@@ -70,10 +70,14 @@ package-tests: $(VENV)/.installed-test
 test-system: browser ## install system packages, and run the tests of installations, Kafka, the simulation and the browser (ARGS=--last-failed)
 	@$(PYTEST_PARALLEL) --suite system -o cache_dir=build/pytest-system
 
+test-docker: prometheus $(VENV)/.installed-test ## follow the manual under Docker, with the engine in DOCKER_HOST or, as root, with a private one
+	@tests/docker/engine.sh $(BIN)/python $(BIN)/pytest --exhaustive tests/docker $(ARGS)
+
 test-all: EXHAUSTIVE := --exhaustive
-test-all: prometheus browser lint types ## run `make test` and `make test-system` with the exhaustive variations
+test-all: prometheus browser lint types ## run `make test` and `make test-system` with the exhaustive variations, and `make test-docker`
 	@$(PYTEST_PARALLEL) --exhaustive -m "not alone"
 	@$(BIN)/pytest --exhaustive -m alone tests/faults tests/machines
+	@$(MAKE) --no-print-directory test-docker ARGS=
 
 coverage: browser ## run the tests of `make test` and `make test-system`, and print each area's line and branch coverage
 	@$(PYTEST_PARALLEL) --cov --cov-report=json:build/coverage.json

@@ -4,6 +4,7 @@
 # The databases keep the kind of their first start, and no process starts on them as the other kind.
 # `docker compose --profile monitoring up` adds Grafana on http://127.0.0.1:3000, with Prometheus and the trace store Tempo.
 # `docker compose run --rm maintenance backup …` takes a backup; see docs/operations/backup.md.
+# Reglament's containers take their health check from the image.
 name: reglament
 
 x-logging: &logging {driver: json-file, options: {max-size: 20m, max-file: "5"}}
@@ -14,20 +15,13 @@ x-ours: &ours
   user: "1000:1000"
   init: true
   read_only: true
-  tmpfs: [/tmp]
+  tmpfs: [/tmp, /var/lib/reglament]  # Docker would otherwise leave a nameless volume for each container
   volumes: ["./deploy/own:/own:ro"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   logging: *logging
   restart: unless-stopped
   stop_grace_period: 15s
-  healthcheck: &ready
-    test: [CMD, /opt/reglament/.venv/bin/python, -c,
-      "import urllib.request as r; r.build_opener(r.ProxyHandler({})).open('http://127.0.0.1:8000/ready')"]
-    start_period: 60s
-    interval: 10s
-    timeout: 5s
-    retries: 3
   cpu_shares: 1024  # the default, but some engines scale a stated weight down
   deploy: {resources: {limits: {cpus: "1", memory: 1G}}}
 
@@ -37,7 +31,7 @@ x-background: &background
 
 x-once: &once
   <<: *ours
-  restart: on-failure
+  restart: "no"  # so that `up` ends if the start is refused
   healthcheck: {disable: true}
 
 x-monitoring: &monitoring
@@ -240,16 +234,17 @@ services:
     ports: ["${HOST:-127.0.0.1}:${PORT:-8000}:8000"]
     depends_on: *provisioned  # it answers while the services start, and reports which are not ready
 
-  # Runs one `reglament backup` or `reglament restore`. Only this container sees the home folder, so it runs as its owner.
+  # Runs one command, such as `backup`, `restore` or `check`. Only this container sees the home folder, so it runs as its owner.
   maintenance:
     <<: [*background, *once]
     profiles: [maintenance]
-    restart: "no"
     user: ${HOME_OWNER:-1000:1000}
+    tmpfs: [/tmp]
     command: [backup, --help]
     environment:
-      <<: [*surroundings, *database, *mail]  # `prepare-upgrade` builds the read models of e-mail and SMS too
+      <<: [*surroundings, *database, *broker, *mail]
       POSTGRES_ADMIN: ${POSTGRES_ADMIN:-postgres}
+      KAFKA_ADMIN: ${KAFKA_ADMIN:-admin}
       REGLAMENT_HOME: /var/lib/reglament
       SECRETS: /var/lib/reglament/secrets
     volumes:
@@ -297,7 +292,7 @@ services:
     image: apache/kafka:4.3.1
     user: appuser
     read_only: true
-    tmpfs: ["/tmp:mode=1777"]
+    tmpfs: ["/tmp:mode=1777", /etc/kafka/secrets, /mnt/shared/config]  # the image declares two volumes that are not used
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     logging: *logging
@@ -307,6 +302,7 @@ services:
     environment:
       KAFKA_HEAP_OPTS: -Xmx512m
       KAFKA_LOG4J_OPTS: -Dlog4j2.configurationFile=/etc/reglament/log4j2.properties
+      KAFKA_GC_LOG_OPTS: -Xlog:gc=off  # that log would grow in /tmp, which counts as memory
       LOG_DIR: /tmp/logs
       KAFKA_AGENCIES: ${KAFKA_AGENCIES:-}
       KAFKA_AGENCIES_PORT: ${KAFKA_AGENCIES_PORT:-}
@@ -315,11 +311,10 @@ services:
     ports: ["${KAFKA_AGENCIES_PORT:-127.0.0.1:}:9094"]
     volumes: ["kafka:/var/lib/kafka/data", "./deploy/kafka:/etc/reglament:ro"]
     healthcheck:
-      test: [CMD, /opt/kafka/bin/kafka-broker-api-versions.sh, --bootstrap-server, "localhost:9092",
-        --command-config, /tmp/admin.properties]
-      start_period: 60s
-      interval: 15s
-      timeout: 10s
+      test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/9092"]  # Kafka's own tools start a JVM; `topics` tries the login
+      start_period: 180s
+      interval: 10s
+      timeout: 5s
       retries: 3
     deploy: {resources: {limits: {cpus: "2", memory: 1G}}}
 

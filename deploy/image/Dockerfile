@@ -10,13 +10,15 @@ COPY deploy deploy
 COPY reglament reglament
 COPY services services
 COPY shared shared
-RUN .venv/bin/pip install --no-cache-dir --no-deps --no-build-isolation -e . && python -m compileall -q reglament services shared deploy
+# COPY keeps the clone's permissions, which a strict umask has narrowed.
+RUN chmod -R a+rX -- * && .venv/bin/pip install --no-cache-dir --no-deps --no-build-isolation -e . \
+    && python -m compileall -q reglament services shared deploy
 # A number, because Kubernetes' runAsNonRoot cannot check a name.
 USER 1000:1000
 ENV REGLAMENT_HOME=/var/lib/reglament HOST=0.0.0.0 PORT=8000
 VOLUME /var/lib/reglament
 EXPOSE 8000
 STOPSIGNAL SIGTERM
-HEALTHCHECK --start-period=30s CMD ["/opt/reglament/.venv/bin/python", "-c", "import urllib.request as r; r.build_opener(r.ProxyHandler({})).open('http://127.0.0.1:8000/ready')"]
+HEALTHCHECK --start-period=60s --interval=30s --timeout=5s CMD ["/bin/bash", "/opt/reglament/deploy/image/is_ready.sh"]
 ENTRYPOINT ["/opt/reglament/.venv/bin/reglament"]
 CMD ["run"]

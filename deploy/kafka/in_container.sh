@@ -30,11 +30,6 @@ fi
     echo "listeners=$listeners"
     echo "advertised.listeners=$advertised"
 } > /tmp/server.properties
-cat > /tmp/admin.properties <<END
-security.protocol=SASL_PLAINTEXT
-sasl.mechanism=SCRAM-SHA-512
-sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="admin" password="$password";
-END
 if [ ! -e /var/lib/kafka/data/meta.properties ]; then
     printf '%s\n' --add-scram "SCRAM-SHA-512=[name=admin,password=$password]" > /tmp/format.arguments
     cluster=$(/opt/kafka/bin/kafka-storage.sh random-uuid)

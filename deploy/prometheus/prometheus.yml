@@ -2,7 +2,7 @@
 global:
   scrape_interval: 10s
   evaluation_interval: 10s
-rule_files: [rules.yml]
+rule_files: [rules.yml, compose-rules.yml]
 scrape_configs:
   - job_name: reglament
     dns_sd_configs: # one name may resolve to several processes

@@ -2,20 +2,23 @@
 groups:
   - name: reglament
     rules:
-      # A vanished process is no longer scraped and its series end, so the rule compares with the last hour.
+      # A vanished process is no longer scraped, and its series end. It is missed for as long as `process:expected` lists
+      # it, as in compose-rules.yml, and otherwise for an hour.
       - alert: ProcessDown
         expr: >-
-          max by (process) (max_over_time(up{job="reglament"}[1h]))
+          max by (process) (max_over_time(up{job="reglament"}[1h]) or process:expected)
           unless max by (process) (up{job="reglament"} == 1)
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.process }}: no process is responding"
       - alert: GaugesStale
-        expr: time() - max by (service) (max_over_time(reglament_measured_timestamp_seconds[1h])) > 60
+        expr: >-
+          time() - max by (service) (max_over_time(reglament_measured_timestamp_seconds[1h]) or process:expected{service!=""}) > 60
+        for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.service }}: no worker has updated its gauges for a minute; lag and dead letters are unknown"
+          summary: "{{ $labels.service }}: no worker has updated its gauges for two minutes; lag and dead letters are unknown"
       - alert: DiskFull
         expr: max by (disk) (reglament_disk_full) > 0
         labels: {severity: critical}

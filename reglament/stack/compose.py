@@ -36,7 +36,7 @@ class ComposeService:
 
     @property
     def is_one_time_job(self) -> bool:
-        return self.restart == "on-failure"
+        return self.restart == "no"
 
 
 def load_compose_services(variables: Mapping[str, str]) -> dict[str, ComposeService]:
@@ -49,6 +49,12 @@ def load_compose_services(variables: Mapping[str, str]) -> dict[str, ComposeServ
         for name, s in _read_compose_file().items()
         if s["image"] == IMAGE_NAME and "profiles" not in s
     }
+
+
+def list_mounted_paths() -> list[str]:
+    """Return the files and folders of the clone that any container mounts."""
+    volumes = (volume for service in _read_compose_file().values() for volume in service.get("volumes", ()))
+    return sorted({volume.partition(":")[0] for volume in volumes if str(volume).startswith("./")})
 
 
 @cache
@@ -76,7 +82,7 @@ def interpolate_compose_variables(text: str, variables: Mapping[str, str]) -> st
 
 
 def _parse_compose_service(name: str, service: Mapping[str, Any], variables: Mapping[str, str]) -> ComposeService:
-    if service["restart"] not in ("on-failure", "unless-stopped"):
+    if service["restart"] not in ("no", "unless-stopped"):
         raise UnsupportedComposeFeature(f"restart: {service['restart']}")
     return ComposeService(
         name=name,

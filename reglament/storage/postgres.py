@@ -30,7 +30,10 @@ def open_postgres(home: Path, new: bool = False, *, ignore_host: bool = False) -
     require_bundled_postgres_in_use(home)
     embedded = EmbeddedPostgres(home)
     if not new and not embedded.data.exists():
-        raise InstallationHomeUnusable(f"{home} holds no databases; if they are on another server, set POSTGRES_HOST")
+        raise InstallationHomeUnusable(
+            f"{home} holds no databases; if they are on another server, set POSTGRES_HOST. Under Docker, run the command"
+            " in a container, as in `docker compose run --rm maintenance check`"
+        )
     if embedded.owner_pid is not None:  # In a running stack, only the administrator needs no password.
         yield Settings.from_environment({"POSTGRES_HOST": str(embedded.socket)})
         return

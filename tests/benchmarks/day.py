@@ -221,8 +221,8 @@ def _describe_method(size: DaySize) -> list[str]:
         f"Of {sum(kind.share for kind in REQUEST_KINDS)} requests: {mix}. Pages come from the portal, and commands use the API.",
         f"In a pay run, a list of {size.filling.pay_list_lines} imported benefits is drawn and downloaded, and a treasury reads "
         "and confirms it. It ends when the cabinets show that. Meanwhile requests arrive at random, and are timed from when they "
-        "were due. A rate passes if 99 % of the pages take under a second and nothing fails. The time for messages is the longest "
-        "that one took to reach an open cabinet.",
+        "were due. A rate passes if 99 % of the pages take under a second and nothing fails. The time for messages is the "
+        "longest that one took to reach an open cabinet.",
         f"CPU per request and memory are measured at {COST_RATE:g} requests a second. The CPU time is that of all processes, "
         "less what they use at rest. It includes the live pages' reloads. The load generator shares the cores.",
         "Two releases are measured at the same time, which nearly fills two cores. Only their pay runs follow each other: "

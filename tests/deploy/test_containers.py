@@ -1,9 +1,10 @@
 """The Compose file and the image: the first build, an office's proxy and certificates, and the monitoring profile."""
 
 import json
+import os
 import re
+import shutil
 import subprocess
-import sys
 import threading
 from configparser import ConfigParser
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -15,7 +16,14 @@ import pytest
 import yaml
 
 from deploy.postgres.binaries import find_postgres_binary
-from reglament.stack.compose import COMPOSE_FILE, IMAGE_NAME, interpolate_compose_variables, load_compose_services
+from reglament.stack import mounted_files
+from reglament.stack.compose import (
+    COMPOSE_FILE,
+    IMAGE_NAME,
+    interpolate_compose_variables,
+    list_mounted_paths,
+    load_compose_services,
+)
 from reglament.stack.secret_files import write_secrets
 from reglament.stack.supervisor import PROMETHEUS_TARGETS_FILE, Supervisor
 from reglament.storage.home import InstallationHome
@@ -56,24 +64,64 @@ class TestImage:
         [kafka] = re.findall(r"<artifactId>kafka_[\d.]+</artifactId>\s*<version>(.+?)<", pom)
         assert SERVICES["kafka"]["image"] == f"apache/kafka:{kafka}"
 
-    def test_health_check_asks_the_process_and_not_the_proxy(self) -> None:
+    @pytest.mark.parametrize(("status", "code", "printed"), [(200, 0, ""), (503, 1, "the reason\n")])
+    def test_health_check_asks_the_process_and_not_the_proxy(self, status, code, printed):
         [check] = re.findall(r"^HEALTHCHECK .*CMD (.+)", DOCKERFILE, re.MULTILINE)
-        _, *arguments = json.loads(check)
-        assert all(service["healthcheck"].get("test", arguments)[-2:] == arguments for service in OURS.values())
+        command = [word.replace("/opt/reglament", str(DEPLOY_DIR.parent)) for word in json.loads(check)]
         targets: list[str] = []
 
         class Handler(BaseHTTPRequestHandler):
+            protocol_version = "HTTP/1.1"
+
             def do_GET(self) -> None:
                 targets.append(self.path)  # a proxy is asked for the whole URL
-                self.send_response_only(200)
+                self.send_response_only(status)
                 self.end_headers()
+                self.wfile.write(b"the reason")
 
         with HTTPServer(("127.0.0.1", 0), Handler) as server:
-            address = f"127.0.0.1:{server.server_port}"
             threading.Thread(target=server.handle_request, daemon=True).start()
-            command = [sys.executable, *(word.replace("127.0.0.1:8000", address) for word in arguments)]
-            subprocess.run(command, env={"http_proxy": f"http://{address}"}, check=True)
-        assert targets == ["/ready"]
+            proxy = {"http_proxy": f"http://127.0.0.1:{server.server_port}"}
+            result = subprocess.run([*command, str(server.server_port)], env=proxy, capture_output=True, text=True)
+        assert (targets, result.returncode, result.stdout) == (["/ready"], code, printed)
+
+
+class TestMountedFiles:
+    @pytest.fixture
+    def clone(self, tmp_path, monkeypatch):
+        """It is made as with umask 077."""
+        shutil.copytree(DEPLOY_DIR, tmp_path / "deploy", ignore=shutil.ignore_patterns("libs", "own"))
+        (tmp_path / "docker-compose.yml").touch()
+        (tmp_path / "deploy/own/acts").mkdir(parents=True)
+        for name in ("README.md", "shared.pem", "acts/act.yaml"):
+            (tmp_path / "deploy/own" / name).touch()
+        for path in tmp_path.rglob("*"):
+            path.chmod(0o700 if path.is_dir() else 0o600)
+        (tmp_path / "deploy/own/shared.pem").chmod(0o644)
+        monkeypatch.setattr(mounted_files, "CONTAINER_USER_ID", os.getuid() + 1)
+        return tmp_path
+
+    def test_shipped_files_are_shared_and_the_operators_own_are_only_named(self, clone):
+        assert list(map(str, mounted_files.share_mounted_files(clone))) == [
+            "deploy/own/acts",
+            "deploy/own/acts/act.yaml",
+        ]
+        modes = {
+            "own": 0o705,
+            "own/acts/act.yaml": 0o600,
+            "kafka/in_container.sh": 0o604,
+            "collector/config.yaml": 0o604,
+        }
+        assert {name: (clone / "deploy" / name).stat().st_mode & 0o777 for name in modes} == modes
+
+    def test_files_of_the_containers_user_are_not_named(self, clone, monkeypatch):
+        monkeypatch.setattr(mounted_files, "CONTAINER_USER_ID", os.getuid())
+        assert mounted_files.share_mounted_files(clone) == []
+
+    def test_nothing_changes_outside_a_clone(self, clone):
+        (clone / "docker-compose.yml").unlink()
+        assert mounted_files.share_mounted_files(clone) == []
+        assert (clone / "deploy/own").stat().st_mode & 0o777 == 0o700
 
 
 class TestOfficeNetwork:
@@ -116,9 +164,7 @@ class TestMonitoringProfile:
             assert all(port.startswith("127.0.0.1:") for port in service.get("ports", []))
 
     def test_mounted_files_exist(self) -> None:
-        volumes = [volume for service in SERVICES.values() for volume in service.get("volumes", [])]
-        sources = [volume.partition(":")[0] for volume in volumes if isinstance(volume, str)]
-        assert [path for path in sources if path.startswith(".") and not (DEPLOY_DIR.parent / path).exists()] == []
+        assert {(DEPLOY_DIR.parent / path).exists() for path in list_mounted_paths()} == {True}
 
     def test_spans_reach_tempo_and_grafana_reads_both_stores(self) -> None:
         collector, tempo = read_yaml("collector/config.yaml"), read_yaml("tempo/tempo.yaml")

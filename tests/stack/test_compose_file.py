@@ -73,8 +73,9 @@ class TestEachComposeService:
         assert COMPOSE_SERVICES[name]["read_only"] is True
 
     def test_container_has_a_restart_policy(self, name: str) -> None:
-        policies = ("no",) if name == "maintenance" else ("unless-stopped", "on-failure")
-        assert COMPOSE_SERVICES[name]["restart"] in policies
+        """`up` would wait for ever for a job that is refused again and again."""
+        is_job = name in ("provision", "topics", "maintenance")
+        assert COMPOSE_SERVICES[name]["restart"] == ("no" if is_job else "unless-stopped")
 
     def test_container_log_size_is_limited(self, name: str) -> None:
         assert COMPOSE_SERVICES[name]["logging"] == {

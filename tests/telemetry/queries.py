@@ -13,8 +13,8 @@ from prometheus_client.parser import text_string_to_metric_families
 
 DEPLOY_DIR = Path(__file__).parents[2] / "deploy"
 Series = tuple[str, dict[str, str]]
-PROMETHEUS_OWN_SERIES = {"up": {"job", "process"}}
-"""The series that Prometheus creates itself, with the labels that prometheus.yml gives them."""
+PROMETHEUS_OWN_SERIES = {"up": {"job", "process"}, "ALERTS": {"alertname"}, "process:expected": {"process", "service"}}
+"""The series that Prometheus creates itself, with the labels that its configuration gives them."""
 
 
 @dataclass(frozen=True)

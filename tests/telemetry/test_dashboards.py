@@ -48,12 +48,16 @@ class TestAlertRules:
                 assert "{{" in rule["annotations"]["summary"]
 
 
-def test_prometheus_scrapes_every_process() -> None:
+def test_prometheus_scrapes_and_expects_every_process() -> None:
     product_names = {
         name for name, service in COMPOSE["services"].items() if "LISTEN" in service.get("environment", {})
     }
     [job] = PROMETHEUS_CONFIG["scrape_configs"]
     assert {name for discovery in job["dns_sd_configs"] for name in discovery["names"]} == product_names
+    [group] = yaml.safe_load((DEPLOY_DIR / "prometheus" / PROMETHEUS_CONFIG["rule_files"][-1]).read_text())["groups"]
+    assert {rule["labels"]["process"]: rule["labels"].get("service") for rule in group["rules"]} == {
+        name: name.removesuffix("-worker") if name.endswith("-worker") else None for name in product_names
+    }
 
 
 def test_processes_send_spans_where_the_collector_listens() -> None:

@@ -21,14 +21,13 @@ pytestmark = [pytest.mark.exhaustive, pytest.mark.server]
 
 ALERTS = [rule["alert"] for group in load_alert_rules()["groups"] for rule in group["rules"]]
 [REFUSALS_QUERY] = [query for query in list_panel_queries() if 'outcome="refused"' in query]
-[LOOP_FAILURES_QUERY] = [query for query in list_panel_queries() if "loop_failures" in query]
 WINDOW_SECONDS = 300
 TARGET = 'job="reglament", instance="a", process="run"'
 ZERO, ONE, GROWING = "0x1600", "1x1600", "0+60x1600"
 """Samples in promtool's notation, one a minute for over 26 hours. `GROWING` is also the time of each sample."""
 HEALTHY_AND_FAULTY_SAMPLES = {
     "ProcessDown": {f"up{{{TARGET}}}": (ONE, "1x1570 0x30")},
-    "GaugesStale": {"reglament_measured_timestamp_seconds": (GROWING, "0+60x1590")},
+    "GaugesStale": {"reglament_measured_timestamp_seconds": (GROWING, "0+60x1570")},
     "DiskFull": {"reglament_disk_full": (ZERO, ONE)},
     "BackupOverdue": {"reglament_last_backup_timestamp_seconds": ("7200x1600", ONE)},
     "BackupMissing": {"reglament_last_backup_timestamp_seconds": (GROWING, ZERO)},
@@ -84,8 +83,9 @@ def build_case(samples: dict[str, str], expression: str, minute: int, value: flo
     }
 
 
-def run_cases(folder: Path, interval: str, *cases: dict[str, Any]) -> None:
-    test_file = {"rule_files": [str(CONFIG_DIR / "rules.yml")], "evaluation_interval": interval, "tests": cases}
+def run_cases(folder: Path, interval: str, *cases: dict[str, Any], config: str = "run.yml") -> None:
+    rules = [str(CONFIG_DIR / name) for name in yaml.safe_load((CONFIG_DIR / config).read_text())["rule_files"]]
+    test_file = {"rule_files": rules, "evaluation_interval": interval, "tests": cases}
     (folder / "cases.yml").write_text(yaml.safe_dump(test_file))
     run_promtool("test", "rules", folder / "cases.yml")
 
@@ -100,6 +100,18 @@ def test_alert_fires_only_on_its_fault(alert: str, tmp_path: Path) -> None:
     samples, firing = HEALTHY_AND_FAULTY_SAMPLES[alert], f'count(ALERTS{{alertname="{alert}", alertstate="firing"}})'
     healthy, faulty = ({series: pair[index] for series, pair in samples.items()} for index in (0, 1))
     run_cases(tmp_path, "20m", build_case(healthy, firing, 1600, None), build_case(faulty, firing, 1600, 1))
+
+
+@pytest.mark.parametrize(("values", "firing"), [(GROWING, None), ("0+60x10 stale", 1), ("_", 1)])
+def test_container_that_has_stopped_or_never_started_is_missed_for_good(values, firing, tmp_path):
+    up = 'up{job="reglament", instance="a", process="scoring-worker"}'
+    samples = {
+        up: values.replace("0+60x", "1x"),
+        'reglament_measured_timestamp_seconds{service="scoring"}': values,
+    }
+    alerts = ('alertname="ProcessDown", process="scoring-worker"', 'alertname="GaugesStale", service="scoring"')
+    cases = [build_case(samples, f'count(ALERTS{{{alert}, alertstate="firing"}})', 200, firing) for alert in alerts]
+    run_cases(tmp_path, "5m", *cases, config="prometheus.yml")
 
 
 @pytest.mark.parametrize(
@@ -159,7 +171,7 @@ class TestScrapedInstallation:
 
     async def test_every_panel_has_data(self, prometheus: Prometheus) -> None:
         for query in list_panel_queries():
-            await prometheus.wait_for(query.replace(" > 0", "") if query == LOOP_FAILURES_QUERY else query)
+            await prometheus.wait_for(query)
 
     async def test_first_refusal_of_its_kind_is_shown(
         self, prometheus: Prometheus, installation: SystemProcess

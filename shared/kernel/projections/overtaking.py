@@ -6,7 +6,7 @@ Why: docs/decisions/0051-let-people-go-before-bulk-work.md
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from pydantic_core import from_json
@@ -26,7 +26,6 @@ class Lookahead:
 
     store: EventStore
     event_filter: str
-    get_subject: Callable[[EventRow], str | None]
     _read_to: EventStorePosition = START_POSITION
 
     async def find_overtaking_events(self, handled: SubscriptionBatch) -> list[EventRow]:
@@ -37,7 +36,7 @@ class Lookahead:
         ahead, _, _ = await self.store.poll_events(after, self.event_filter, MAX_EVENTS_READ_AHEAD)
         self._read_to = ahead[-1].global_position if ahead else after
         left_in_line = {"", *bulk, *self._find_bulk_commands(ahead)}
-        single = [row for row in ahead if self.get_subject(row) and _get_correlation_id(row) not in left_in_line]
+        single = [row for row in ahead if _get_correlation_id(row) not in left_in_line]
         return single[-MAX_OVERTAKING_EVENTS:]
 
     def _find_bulk_commands(self, rows: Iterable[EventRow]) -> set[str]:

@@ -112,33 +112,46 @@ async def run_projections(
 
     An error in any of them stops all. All projections must use the same event filter.
     """
-    store, by_name = projectors[0].store, {p.projection.name: p for p in projectors}
     for projector in projectors:
         await ensure_read_model_built(projector)
+    names = [*(projector.projection.name for projector in projectors), *([reactor.name] if reactor else [])]
+    store, event_filter = projectors[0].store, projectors[0].projection.event_filter
+    processor = _BatchProcessor(store, projectors, reactor, find_steady, Lookahead(store, event_filter))
+    await run_subscriptions(store, names, processor.process_batch, event_filter=event_filter, pacer=pacer)
 
-    def find_subject_to_load(row: EventRow) -> str | None:
-        if reactor and reactor.reacts_to(row):
+
+@dataclass(frozen=True, slots=True)
+class _BatchProcessor:
+    store: EventStore
+    projectors: Sequence[Projector]
+    reactor: EventHandlerRunner | None
+    find_steady: SteadyEventFinder | None
+    lookahead: Lookahead
+
+    async def process_batch(self, batch: SubscriptionBatch) -> None:
+        for part in split_batch(batch, self._find_subject_to_load):
+            await self._process_part(part)
+            await self._fold_overtaking_events(part)
+
+    def _find_subject_to_load(self, row: EventRow) -> str | None:
+        if self.reactor and self.reactor.reacts_to(row):
             return row.subject
-        return next(filter(None, (p.projection.find_subject_to_update(row) for p in projectors)), None)
+        return next(filter(None, (p.projection.find_subject_to_update(row) for p in self.projectors)), None)
 
-    async def process_batch(batch: SubscriptionBatch) -> None:
-        for part in split_batch(batch, find_subject_to_load):
-            await process_part(part)
-            await fold_overtaking_events(part)
+    def _select_projectors(self, batch: SubscriptionBatch) -> list[Projector]:
+        return [projector for projector in self.projectors if projector.projection.name in batch.names]
 
-    async def fold_overtaking_events(handled: SubscriptionBatch) -> None:
-        names = [name for name in handled.names if name in by_name]
-        if names and (rows := await lookahead.find_overtaking_events(handled)):
-            changes = await _compute_read_model_changes([by_name[name] for name in names], rows, [], {})
-            await _commit_read_model_changes(store, SubscriptionBatch(names, handled.last, handled.last, []), changes)
-            store.notify_commit(has_new_events=False)
-
-    async def find_steady_subjects(rows: Sequence[EventRow], held_back: Sequence[HeldBackEvent]) -> Mapping[str, Any]:
-        subjects = set(map(find_subject_to_load, rows)) - {None, *(held.subject for held in held_back)}
+    async def _find_steady_subjects(
+        self, rows: Sequence[EventRow], held_back: Sequence[HeldBackEvent]
+    ) -> Mapping[str, Any]:
+        subjects = set(map(self._find_subject_to_load, rows)) - {None, *(held.subject for held in held_back)}
         wanted = [row for row in rows if row.subject in subjects]
-        return await find_steady(store, projectors[0].vault, wanted) if find_steady and wanted else {}
+        return (
+            await self.find_steady(self.store, self.projectors[0].vault, wanted) if self.find_steady and wanted else {}
+        )
 
-    async def process_part(batch: SubscriptionBatch) -> None:
+    async def _process_part(self, batch: SubscriptionBatch) -> None:
+        store, reactor = self.store, self.reactor
         held_back = (
             await held_events.find_held_back_events_to_recheck(
                 store, batch.names, held_events.get_event_and_subject_ids(batch.rows)
@@ -146,13 +159,12 @@ async def run_projections(
             if batch.has_held_events
             else []
         )
-        steady = await find_steady_subjects(batch.rows, held_back)
+        steady = await self._find_steady_subjects(batch.rows, held_back)
         unsteady = [row for row in batch.rows if row.subject not in steady]
         reacting = reactor and reactor.name in batch.names and reactor.has_events_to_handle(unsteady, held_back)
-        names = [name for name in batch.names if name in by_name or not reacting]
-        if names:
-            active_projectors = [by_name[name] for name in names if name in by_name]
-            await _apply_batch_to_read_models(store, active_projectors, replace(batch, names=names), held_back, steady)
+        projectors = self._select_projectors(batch)
+        if names := [projector.projection.name for projector in projectors] if reacting else batch.names:
+            await _apply_batch_to_read_models(store, projectors, replace(batch, names=names), held_back, steady)
         if reactor and reacting:
             effect = await reactor.react_to_events(unsteady, held_back)
             await commit_handler_results_and_checkpoint(store, replace(batch, names=[reactor.name]), effect)
@@ -161,10 +173,16 @@ async def run_projections(
             store.pending_notifications.add(PERSON_ERASED_NOTIFY_PAYLOAD)
             store.notify_commit(has_new_events=False)
 
-    names = [*by_name, *([reactor.name] if reactor else [])]
-    event_filter = projectors[0].projection.event_filter
-    lookahead = Lookahead(store, event_filter, find_subject_to_load)
-    await run_subscriptions(store, names, process_batch, event_filter=event_filter, pacer=pacer)
+    async def _fold_overtaking_events(self, handled: SubscriptionBatch) -> None:
+        """The checkpoints stay where they are."""
+        projectors = self._select_projectors(handled)
+        rows = await self.lookahead.find_overtaking_events(handled) if projectors else []
+        if changes := await _compute_read_model_changes(projectors, rows, [], {}) if rows else []:
+            names = [projector.projection.name for projector in projectors]
+            await _commit_read_model_changes(
+                self.store, SubscriptionBatch(names, handled.last, handled.last, []), changes
+            )
+            self.store.notify_commit(has_new_events=False)
 
 
 async def _apply_batch_to_read_models(
