@@ -70,7 +70,7 @@ package-tests: $(VENV)/.installed-test
 test-system: browser ## install system packages, and run the tests of installations, Kafka, the simulation and the browser (ARGS=--last-failed)
 	@$(PYTEST_PARALLEL) --suite system -o cache_dir=build/pytest-system
 
-test-docker: prometheus $(VENV)/.installed-test ## follow the manual under Docker, with the engine in DOCKER_HOST or, as root, with a private one
+test-docker: $(VENV)/.installed-test ## follow the manual under Docker, with the engine in DOCKER_HOST or, as root, with a private one
 	@tests/docker/engine.sh $(BIN)/python $(BIN)/pytest --exhaustive tests/docker $(ARGS)
 
 test-all: EXHAUSTIVE := --exhaustive

@@ -52,7 +52,7 @@ def secrets(
     """Write the secret files that docker-compose.yml needs into REGLAMENT_HOME. By default they set up a demo; set
     DEMO=0 for a real installation.
 
-    In a clone, it also lets the containers read the shipped files that they mount.
+    In a clone, it also lets the containers read the configuration files in `deploy`.
     """
     from reglament.client.first_operator import told
     from reglament.stack import start as stacks

@@ -93,35 +93,31 @@ class TestMountedFiles:
         shutil.copytree(DEPLOY_DIR, tmp_path / "deploy", ignore=shutil.ignore_patterns("libs", "own"))
         (tmp_path / "docker-compose.yml").touch()
         (tmp_path / "deploy/own/acts").mkdir(parents=True)
-        for name in ("README.md", "shared.pem", "acts/act.yaml"):
-            (tmp_path / "deploy/own" / name).touch()
+        for name in ("own/.gitignore", "own/shared.pem", "own/acts/act.yaml", "grafana/tls.key", "../outside.yaml"):
+            (tmp_path / "deploy" / name).touch()
+        (tmp_path / "deploy/tempo/link.yaml").symlink_to(tmp_path / "outside.yaml")
         for path in tmp_path.rglob("*"):
             path.chmod(0o700 if path.is_dir() else 0o600)
         (tmp_path / "deploy/own/shared.pem").chmod(0o644)
         monkeypatch.setattr(mounted_files, "CONTAINER_USER_ID", os.getuid() + 1)
         return tmp_path
 
-    def test_shipped_files_are_shared_and_the_operators_own_are_only_named(self, clone):
-        assert list(map(str, mounted_files.share_mounted_files(clone))) == [
-            "deploy/own/acts",
-            "deploy/own/acts/act.yaml",
-        ]
-        modes = {
-            "own": 0o705,
-            "own/acts/act.yaml": 0o600,
-            "kafka/in_container.sh": 0o604,
-            "collector/config.yaml": 0o604,
-        }
-        assert {name: (clone / "deploy" / name).stat().st_mode & 0o777 for name in modes} == modes
+    def test_configuration_is_shared_and_what_may_be_secret_is_only_named(self, clone):
+        before = {path: path.stat().st_mode for path in clone.rglob("*")}
+        named = [str(path.relative_to("deploy")) for path in mounted_files.share_mounted_files(clone)]
+        assert named == ["tempo/link.yaml", "own", "own/acts", "own/acts/act.yaml"]
+        changed = {str(path.relative_to(clone)) for path, mode in before.items() if path.stat().st_mode != mode}
+        assert {"deploy/kafka", "deploy/kafka/in_container.sh", "deploy/collector/config.yaml"} <= changed
+        assert [name for name in changed if re.search(r"own\b|tls|outside", name)] == []
 
-    def test_files_of_the_containers_user_are_not_named(self, clone, monkeypatch):
+    def test_own_files_that_the_containers_can_read_are_not_named(self, clone, monkeypatch):
         monkeypatch.setattr(mounted_files, "CONTAINER_USER_ID", os.getuid())
-        assert mounted_files.share_mounted_files(clone) == []
+        assert [path.name for path in mounted_files.share_mounted_files(clone)] == ["link.yaml"]
 
     def test_nothing_changes_outside_a_clone(self, clone):
         (clone / "docker-compose.yml").unlink()
         assert mounted_files.share_mounted_files(clone) == []
-        assert (clone / "deploy/own").stat().st_mode & 0o777 == 0o700
+        assert (clone / "deploy/kafka").stat().st_mode & 0o777 == 0o700
 
 
 class TestOfficeNetwork:

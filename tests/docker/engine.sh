@@ -5,6 +5,7 @@
 #
 # The private engine and the command share new namespaces. Their network has no way out, and their processes end together.
 set -euo pipefail
+umask 022
 cache=$PWD/build/docker
 controllers=(cpu cpuacct devices freezer) # Without `memory`, the containers stay under the caller's memory limit.
 
@@ -15,7 +16,7 @@ skip() {
 
 require_machine() {
     [ "$UID" = 0 ] || skip "which only root can start"
-    for program in apt-get dpkg-deb git ip jlink micromamba mvn unshare; do
+    for program in apt-get dpkg-deb git ip jlink micromamba mvn setpriv unshare; do
         command -v $program >/dev/null || skip "which needs the program $program"
     done
     for controller in "${controllers[@]}"; do
@@ -25,8 +26,14 @@ require_machine() {
 }
 
 clean_up() {
+    jobs -p | xargs -r kill -KILL 2>/dev/null || true
     for controller in "${controllers[@]}"; do
-        find /sys/fs/cgroup/"$controller/${work##*/}" -depth -type d -delete 2>/dev/null || true
+        local group=/sys/fs/cgroup/$controller/${work##*/}
+        for _ in {1..30}; do # A group can go only when its processes have ended.
+            [ -d "$group" ] && ! find "$group" -depth -type d -delete 2>/dev/null || break
+            sleep 1
+        done
+        [ ! -d "$group" ] || echo "Could not remove $group." >&2
     done
     rm -rf "$work"
 }
@@ -39,9 +46,10 @@ run_daemon() { # Empty folders hide other engines' sockets, and take what contai
         mount --mkdir -t cgroup -o "$controller" cgroup /sys/fs/cgroup/"$controller"
     done
     echo "{\"deprecated-key-path\": \"$work/key.json\"}" >"$work/daemon.json"
+    ln -s /bin/false /run/modprobe # The daemon may not load modules into the machine's kernel.
     local libraries
     libraries=$cache/engine/usr/lib/$(uname -m)-linux-gnu
-    LD_LIBRARY_PATH=$libraries XTABLES_LIBDIR=$libraries/xtables exec dockerd --config-file="$work/daemon.json" \
+    PATH=/run:$PATH LD_LIBRARY_PATH=$libraries XTABLES_LIBDIR=$libraries/xtables exec dockerd --config-file="$work/daemon.json" \
         --host="$DOCKER_HOST" --group=root --data-root="$work/data" --exec-root="$work/run" --pidfile="$work/pid" \
         --cgroup-parent="/${work##*/}" --oom-score-adjust=0 --dns=172.17.0.1
 }
@@ -55,10 +63,13 @@ import_stand_in() { # FOLDER TAG INSTRUCTION...
 image_of() { sed -n "/^  $1:/,/image:/s/ *image: //p" docker-compose.yml; }
 
 run_beside_daemon() {
-    ip link set lo up
+    ip link set lo up || skip "but the machine refuses to set up its network"
     unshare --mount "$0" --daemon >"$work/engine.log" 2>&1 &
     until docker version >/dev/null 2>&1; do
-        kill -0 $! 2>/dev/null || { tail -n 5 "$work/engine.log" >&2; skip "which did not start on this machine"; }
+        if ((SECONDS > 120)) || ! kill -0 $! 2>/dev/null; then
+            tail -n 5 "$work/engine.log" >&2
+            skip "which did not start on this machine"
+        fi
         sleep 1
     done
     {
@@ -70,6 +81,7 @@ run_beside_daemon() {
         import_stand_in collector "$(image_of collector)" 'ENTRYPOINT ["/start"]'
         import_stand_in prometheus "$(image_of prometheus)" 'ENTRYPOINT ["/start"]' 'VOLUME /prometheus'
     } >/dev/null
+    docker run --rm --entrypoint=true "$(image_of collector)" || skip "but the machine refuses to start a container"
     "$@"
 }
 
@@ -84,8 +96,9 @@ case $1 in
     trap clean_up EXIT
     chmod 755 "$work"
     ln -s "$cache/cli-plugins" "$work/cli-plugins"
-    export work DOCKER_HOST=unix://$work/docker.sock DOCKER_CONFIG=$work
+    export work DOCKER_TEST_FOLDER=$work DOCKER_HOST=unix://$work/docker.sock DOCKER_CONFIG=$work
     export PATH=$cache/engine/usr/bin:$cache/engine/usr/sbin:$PATH
-    unshare --net --pid --mount-proc --kill-child "$0" --beside-daemon "${@:2}"
+    setpriv --pdeathsig=KILL unshare --net --pid --mount-proc --kill-child "$0" --beside-daemon "${@:2}" &
+    wait $! # In the foreground, it would outlive a signal to this script.
     ;;
 esac

@@ -5,6 +5,7 @@
 #
 # A stand-in is `images/base` with another folder of `images` on top.
 set -euo pipefail
+umask 022
 folder=$1 python=$2
 here=$PWD/tests/docker images=$1/images
 earlier_release=d9ed6dd4b
@@ -14,7 +15,6 @@ inputs=$(cat "$0" "$here"/stand_ins/* requirements.lock deploy/kafka/pom.xml | s
 echo "Fetching Docker Engine and the stand-ins for the base images into $folder …"
 rm -rf "$folder"
 mkdir -p "$folder/downloads" "$images"
-umask 022
 
 from_conda() { micromamba create --yes --quiet --always-copy --override-channels --channel conda-forge --prefix "$@"; }
 
@@ -66,7 +66,7 @@ fetch_kafka() {
     add_user kafka appuser 1000
     install -d -o 1000 "$root"/{var/lib/kafka/data,opt/kafka/{bin,config},etc/kafka/{docker,secrets},mnt/shared/config}
     touch "$root"/etc/kafka/docker/{server.properties,log4j2.yaml,tools-log4j2.yaml}
-    for name in opt/kafka/bin/kafka-storage.sh opt/kafka/bin/kafka-server-start.sh start; do
+    for name in opt/kafka/bin/kafka-{storage,server-start,broker-api-versions}.sh start; do
         install "$here/stand_ins/kafka.sh" "$root/$name"
     done
     cp -rL "$("$python" -c 'from deploy.kafka.jars import fetch_jars; print(fetch_jars())')" "$libs"
@@ -80,6 +80,7 @@ fetch_kafka() {
 }
 
 fetch_monitoring() {
+    tests/telemetry/unpack_prometheus.sh build/prometheus
     install -D "$(PATH=$PATH:build/prometheus command -v prometheus)" "$images/prometheus/start"
     install -d -o 65534 "$images/prometheus/prometheus"
     install -D "$here/stand_ins/collector.sh" "$images/collector/start"

@@ -3,6 +3,7 @@
 import json
 import os
 import pwd
+import re
 import signal
 import subprocess
 import sys
@@ -20,7 +21,8 @@ from shared.texts.bundled_yaml import load_bundled_yaml
 from tests.architecture.sources import ROOT
 from tests.support.waiting import eventually
 
-COMMAND_TIMEOUT_SECONDS = 600
+COMMAND_TIMEOUT_SECONDS = 1200
+"""The first `up` builds the image, and may pull others."""
 SUBNET_PREFIX = "172.16.88"
 """Not the default, which an installation on the caller's engine may use."""
 OPERATOR = pwd.getpwnam("nobody") if os.getuid() == 0 else pwd.getpwuid(os.getuid())
@@ -33,7 +35,12 @@ class DockerHost:
         self.root, self.clone, self.backups = root, root / "clone", root / "backups"
         self.project, [port] = f"reglament-test-{uuid4().hex[:8]}", find_free_ports(1)
         self.url = f"http://127.0.0.1:{port}"
-        self.environment = {name: value for name, value in os.environ.items() if name.startswith("DOCKER_")} | {
+        self._leftovers = [f"image rm {self.project}"]
+        self.environment = {} if os.getuid() == 0 else {"DOCKER_CONFIG": str(Path.home() / ".docker")}
+        self.environment |= {
+            name: value for name, value in os.environ.items() if re.search("(?i)^docker_|_proxy$", name)
+        }
+        self.environment |= {
             "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}",
             "HOME": str(root),
             "PORT": str(port),
@@ -101,17 +108,26 @@ class DockerHost:
         (self.root / "clone.tar").write_bytes(subprocess.check_output(pack, shell=True, cwd=ROOT))
         (self.root / "clone.tar").chmod(0o644)
         self.run("rm -rf reglament services shared; [ ! -e deploy ] || rm -r $(ls -d deploy/* | grep -vx deploy/own)")
-        self.run(f"umask {umask}; tar -xf ../clone.tar")
+        self.run(
+            f"umask {umask}; tar -xf ../clone.tar --anchored --exclude='compose.*' --exclude='docker-compose.override.*'"
+        )
 
     def list_containers(self) -> dict[str, dict]:
         names = self.run("docker compose --profile monitoring ps --all --quiet").split()
         found = json.loads(subprocess.check_output(["docker", "inspect", *names]))
         return {container["Config"]["Labels"]["com.docker.compose.service"]: container for container in found}
 
+    def note_leftovers(self) -> None:
+        """Call this before an earlier release's image and nameless volumes lose their containers."""
+        containers = self.list_containers()
+        volumes = {mount["Name"] for one in containers.values() for mount in one["Mounts"] if mount["Type"] == "volume"}
+        self._leftovers += [f"volume rm --force {' '.join(volumes)}", f"image rm {containers['front']['Image']}"]
+
     def _prepare(self) -> None:
         self.clone.mkdir()
         for folder in (self.root, self.clone):
             os.chown(folder, OPERATOR.pw_uid, OPERATOR.pw_gid)
+        self.run("docker compose version && reglament --version || { echo $(id -un) cannot run these tools; exit 1; }")
         ours = [name for name, one in load_bundled_yaml(COMPOSE_FILE)["services"].items() if one["image"] == IMAGE_NAME]
         override = json.dumps({"services": {name: {"image": self.project} for name in ours}})
         self.run(f"echo '{override}' > docker-compose.override.yml; echo COMPOSE_PROJECT_NAME={self.project} > .env")
@@ -122,13 +138,15 @@ class DockerHost:
         self.run("docker compose logs --tail 15; docker compose kill", may_fail=True)
         for setting in reversed([line for line in settings if line.startswith("COMPOSE_PROJECT_NAME=")]):
             self.run(f"{setting} docker compose --profile monitoring down --volumes", may_fail=True)
-        self.run(f"docker image rm {self.project}", may_fail=True)
+        for command in self._leftovers:
+            self.run(f"docker {command}", may_fail=True)
 
 
 @asynccontextmanager
 async def open_docker_host() -> AsyncIterator[DockerHost]:
     assert os.environ.get("DOCKER_HOST"), "run these tests with `make test-docker`"
-    with TemporaryDirectory(prefix="reglament-host-", dir="/tmp") as folder:
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # Otherwise the containers would stay.
+    with TemporaryDirectory(prefix="reglament-host-", dir=os.environ.get("DOCKER_TEST_FOLDER", "/tmp")) as folder:
         host = DockerHost(Path(folder))
         host._prepare()
         try:

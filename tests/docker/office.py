@@ -25,8 +25,11 @@ FIRST_OPERATOR = {"number": "900514400217", "name": "Сәуле Омарова",
 async def install(host: DockerHost, release: Path, commands: list[str] = INSTALL) -> Casework:
     """Follow the manual with an act in `deploy/own`, sign up, and staff the act's office."""
     write_acts(release, host.root / "acts", 1)
-    host.run("cp -r ../acts deploy/own; chmod -R a+rX deploy/own/acts; echo REGLAMENT_REGULATIONS=/own/acts >> .env")
-    [code] = re.findall(r"with the code (\S+)", await host.follow(commands))
+    host.run("cp -r ../acts deploy/own; chmod a+rx deploy/own; chmod -R a+rX deploy/own/acts")
+    host.run("echo REGLAMENT_REGULATIONS=/own/acts >> .env")
+    printed = await host.follow(commands)
+    assert "cannot read" not in printed
+    [code] = re.findall(r"with the code (\S+)", printed)
     async with _connect(host) as browsers:
         operator = browsers.stack.operator
         await Client(operator.http).command(f"{INTAKE_PATH}/installation/operator", {"code": code, **FIRST_OPERATOR})

@@ -14,7 +14,7 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 from tests.telemetry.prometheus import Prometheus
 from tests.telemetry.queries import list_agency_queries, list_panel_queries
 
-pytestmark = [pytest.mark.exhaustive, pytest.mark.server]
+pytestmark = [pytest.mark.exhaustive, pytest.mark.server, pytest.mark.timeout(2400)]
 
 REFUSAL_TIMEOUT_SECONDS = 120
 

@@ -7,7 +7,7 @@ from tests.deploy.manual_commands import INSTALL, UPGRADE
 from tests.docker.host import open_docker_host
 from tests.docker.office import FIRST_OPERATOR, install, list_granted_cases, play_case, read_first_operators_name
 
-pytestmark = [pytest.mark.exhaustive, pytest.mark.server]
+pytestmark = [pytest.mark.exhaustive, pytest.mark.server, pytest.mark.timeout(2400)]
 
 PREVIOUS_RELEASE = "d9ed6dd4b"
 
@@ -23,6 +23,7 @@ async def test_cases_and_accounts_survive_an_upgrade():
         del host.environment["PYTHONPATH"]
 
         stop, *upgrade = UPGRADE
+        host.note_leftovers()
         host.run(stop)
         host.check_out()
         await host.follow(upgrade)

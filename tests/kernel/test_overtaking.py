@@ -66,6 +66,26 @@ async def test_single_commands_overtake_only_bulk_work_and_reactions_keep_their_
     assert reacted == everything
 
 
+async def test_rows_that_are_ahead_take_no_shortcut(store, vault, monkeypatch):
+    monkeypatch.setattr(chunks, "MAX_CASES_IN_MEMORY", 10)
+    offered = set()
+
+    async def find_steady(_store, _vault, rows):
+        offered.update(row.subject for row in rows)
+        return {}
+
+    await ensure_read_model_built(projector := build_projector(store, vault))
+    await send_command(store, vault, "a" * 32, open_loan, *LIST)
+    await send_command(store, vault, "b" * 32, renew_loan, LIST[15])
+    await eventually(lambda: is_last_commit_visible(store))
+    async with run_in_background(run_projections([projector], find_steady=find_steady)):
+        await eventually(lambda: is_caught_up(store, "loans"))
+        assert offered == set(LIST) - {LIST[15]}
+        await send_command(store, vault, "c" * 32, renew_loan, LIST[15])
+        await eventually(lambda: has_renewals(store, dict.fromkeys(LIST, 0) | {LIST[15]: 2}))
+    assert offered == set(LIST)
+
+
 async def is_last_commit_visible(store):
     """An older transaction on the same server hides it from subscriptions."""
     return not await store.pool.fetchval(HAS_EVENTS_BEHIND_OPEN_TRANSACTION_SQL)

@@ -1,6 +1,6 @@
 """Distributes application state changes from the read model to the WebSockets of one process.
 
-Each change is read only once.
+Each change is read once for all of them, or until the checkpoint passes it if it has overtaken a pay run.
 """
 
 import asyncio

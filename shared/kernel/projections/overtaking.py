@@ -7,7 +7,7 @@ Why: docs/decisions/0051-let-people-go-before-bulk-work.md
 
 from collections import defaultdict
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from pydantic_core import from_json
 
@@ -22,14 +22,19 @@ MAX_OVERTAKING_EVENTS = 50
 
 @dataclass(slots=True)
 class Lookahead:
-    """Reads each waiting event once. A command and the reactions to it share a correlation id."""
+    """Reads each waiting event once. A command and the reactions to it share a correlation id.
+
+    `subjects_ahead` has each early event's position until its turn. No shortcut may append older events to such rows.
+    """
 
     store: EventStore
     event_filter: str
+    subjects_ahead: dict[str | None, EventStorePosition] = field(default_factory=dict)
     _read_to: EventStorePosition = START_POSITION
 
     async def find_overtaking_events(self, handled: SubscriptionBatch) -> list[EventRow]:
         """Return nothing unless the batch that was just handled held bulk work."""
+        self.subjects_ahead = {subject: last for subject, last in self.subjects_ahead.items() if last > handled.last}
         if len(handled.rows) < MIN_BULK_ITEMS or not (bulk := self._find_bulk_commands(handled.rows)):
             return []
         after = max(self._read_to, handled.last)
@@ -37,7 +42,9 @@ class Lookahead:
         self._read_to = ahead[-1].global_position if ahead else after
         left_in_line = {"", *bulk, *self._find_bulk_commands(ahead)}
         single = [row for row in ahead if _get_correlation_id(row) not in left_in_line]
-        return single[-MAX_OVERTAKING_EVENTS:]
+        overtaking = single[-MAX_OVERTAKING_EVENTS:]
+        self.subjects_ahead |= {row.subject: row.global_position for row in overtaking}
+        return overtaking
 
     def _find_bulk_commands(self, rows: Iterable[EventRow]) -> set[str]:
         subjects_by_command = defaultdict[str, set[str]](set)

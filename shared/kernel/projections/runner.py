@@ -144,7 +144,8 @@ class _BatchProcessor:
     async def _find_steady_subjects(
         self, rows: Sequence[EventRow], held_back: Sequence[HeldBackEvent]
     ) -> Mapping[str, Any]:
-        subjects = set(map(self._find_subject_to_load, rows)) - {None, *(held.subject for held in held_back)}
+        must_fold = {None, *self.lookahead.subjects_ahead, *(held.subject for held in held_back)}
+        subjects = set(map(self._find_subject_to_load, rows)) - must_fold
         wanted = [row for row in rows if row.subject in subjects]
         return (
             await self.find_steady(self.store, self.projectors[0].vault, wanted) if self.find_steady and wanted else {}
