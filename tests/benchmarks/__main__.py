@@ -21,7 +21,7 @@ from tests.benchmarks.results import render_results_page
 
 BENCHMARK_NAMES = (
     "day",
-    "region",
+    "disk",
     "whole",
     "traces",
     "pages",

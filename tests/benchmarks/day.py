@@ -12,6 +12,8 @@ from functools import partial
 from pathlib import Path
 
 from shared.web.connection_capacity import raise_open_file_limit
+from tests.benchmarks.day_agencies import AGENCY_COUNT
+from tests.benchmarks.day_archive import store_copies
 from tests.benchmarks.day_casework import STAGES
 from tests.benchmarks.day_filling import FILLING_COMMIT, FillingSize, run_region
 from tests.benchmarks.day_offices import POSTS_OF_AN_OFFICE
@@ -28,8 +30,6 @@ from tests.benchmarks.day_requests import (
 from tests.benchmarks.day_trial import Trial, run_timed_trial, run_trial_beside, search_highest_rate
 from tests.benchmarks.framework import DEFAULT_BASELINE_NAME, Metric, Report, RunOptions
 from tests.benchmarks.processes import CpuMeter
-from tests.benchmarks.region_agencies import AGENCY_COUNT
-from tests.benchmarks.region_archive import store_copies
 from tests.benchmarks.releases import CHECKOUT, extract_release
 
 COST_RATE = 5.0

@@ -16,15 +16,15 @@ from pathlib import Path
 
 from reglament.client.moving_in import import_table
 from reglament.demo.step_requests import COMMISSION_PATH
+from tests.benchmarks.day_agencies import AGENCY_COUNT, Agencies, FeedReader
 from tests.benchmarks.day_casework import STAGES, Casework
 from tests.benchmarks.day_offices import MCI_TENGE, get_today, list_office_codes, set_up_office, write_acts
 from tests.benchmarks.day_people import Browsers
 from tests.benchmarks.day_signing import run_certificate_authority
+from tests.benchmarks.day_stack import RunningStack, run_stack
 from tests.benchmarks.people import generate_iins
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.recipients_table import write_recipients_table
-from tests.benchmarks.region_agencies import AGENCY_COUNT, Agencies, FeedReader
-from tests.benchmarks.region_stack import RunningStack, run_stack
 from tests.benchmarks.releases import CHECKOUT, extract_release
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.support.agencies import AddedAgency, add_agency

@@ -10,9 +10,9 @@ import httpx
 from shared.identity.digests import compute_iin_or_bin_digest
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
+from tests.benchmarks.day_browser import Browser
 from tests.benchmarks.day_offices import Official
-from tests.benchmarks.region_browser import Browser
-from tests.benchmarks.region_stack import RunningStack
+from tests.benchmarks.day_stack import RunningStack
 from tests.benchmarks.town import make_access_token
 
 REQUEST_TIMEOUT_SECONDS = 60

@@ -12,8 +12,8 @@ from random import Random
 import httpx
 
 from reglament.client.client import Answered
+from tests.benchmarks.day_browser import RELOADED
 from tests.benchmarks.day_requests import REQUEST_KINDS, RequestKind, WorkingDay
-from tests.benchmarks.region_browser import RELOADED
 
 PAGE_LIMIT_SECONDS = 1.0
 MAX_SHARE_OF_SLOW_PAGES = 0.01

@@ -13,7 +13,7 @@ PRODUCT_PACKAGES = ("reglament", "services", "shared", "deploy")
 GOALS_RELEASE_COMMIT = "dd443b40"
 """The release against which the goals for protocols and lists were set."""
 SPEED_GOALS_RELEASE_COMMIT = "6d8ba1e1"
-"""The release against which the goals for pages and for a region were set."""
+"""The release against which the goals for pages were set."""
 GROWTH_GOALS_RELEASE_COMMIT = "64a31c42"
 """The release against which the goals for years of data were set."""
 
@@ -24,7 +24,7 @@ def build_release_goal(beside: str, at_most: float, aim: float) -> Goal:
 
 
 def build_speed_goal(beside: str, goal: Goal) -> Goal:
-    """Return a page's or a region's goal, or an empty one if `beside` is not the release against which it was set."""
+    """Return a page's goal, or an empty one if `beside` is not the release against which it was set."""
     return goal if beside == SPEED_GOALS_RELEASE_COMMIT else Goal()
 
 

@@ -14,7 +14,7 @@ from reglament.storage.home import InstallationHome
 from tests.benchmarks.day_casework import STAGES, Casework
 from tests.benchmarks.day_offices import get_today, list_office_codes, set_up_office, write_acts
 from tests.benchmarks.day_people import Browsers
-from tests.benchmarks.region_stack import RunningStack
+from tests.benchmarks.day_stack import RunningStack
 from tests.deploy.manual_commands import INSTALL
 from tests.docker.host import DockerHost
 from tests.support.waiting import TEST_TIMEOUT_SECONDS

@@ -1,4 +1,4 @@
-"""Part of the `day` and `region` benchmarks: a browser that loads pages, sends commands and keeps one page live."""
+"""Part of the `day` benchmark: a browser that loads pages, sends commands and keeps one page live."""
 
 import asyncio
 from collections import Counter
@@ -9,7 +9,6 @@ from uuid import uuid4
 import httpx
 
 from reglament.client.client import Client
-from shared.identity.roles import Role
 
 RELOADED = "reloaded"
 
@@ -69,9 +68,3 @@ class Browser:
             outcomes[f"a reload raised {type(error).__name__}"] += 1
         finally:
             self.running_reloads -= 1
-
-
-@dataclass(kw_only=True)
-class Official(Browser):
-    account: str
-    role: Role

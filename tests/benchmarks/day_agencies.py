@@ -1,4 +1,4 @@
-"""Part of the `region` benchmark: agencies that get every event by webhook, and also poll the feed."""
+"""Part of the `day` benchmark: agencies that get every event by webhook, and also poll the feed."""
 
 import asyncio
 import time
@@ -7,10 +7,9 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass
 
 from reglament.client.client import Client
-from reglament.demo.filling.office import load_demo_office
 from services.intake.agencies.agency.token_api import AGENCY_TOKEN_LIFETIME
 from shared.kernel.runtime.cancellation import cancel_and_wait
-from tests.support.agencies import AGENCIES_API, AddedAgency, add_agency
+from tests.support.agencies import AGENCIES_API, AddedAgency
 from tests.support.webhooks import WebhookReceiver
 
 AGENCY_COUNT = 3
@@ -45,12 +44,6 @@ class FeedReader:
 class Agencies:
     receiver: WebhookReceiver
     readers: list[FeedReader]
-
-    @classmethod
-    async def add(cls, operator: Client, receiver: WebhookReceiver) -> "Agencies":
-        settings = {"procedures": [load_demo_office().procedure], "hook": receiver.url}
-        added = [await add_agency(operator, "cases", "terms", "money", **settings) for _ in range(AGENCY_COUNT)]
-        return cls(receiver, [FeedReader(agency) for agency in added])
 
     @asynccontextmanager
     async def poll_feeds(self) -> AsyncIterator[list[asyncio.Task[None]]]:

@@ -1,4 +1,4 @@
-"""Part of the `region` benchmark: start `reglament stack` and read its use of CPU, memory and disk."""
+"""Part of the `day` benchmark: start `reglament stack` and read its use of CPU and memory."""
 
 import asyncio
 import re
@@ -43,15 +43,6 @@ class RunningStack:
 
     def read_memory_megabytes(self) -> Counter[str]:
         return self._sum_by_group(_read_memory_megabytes)
-
-    def read_kafka_event_bytes(self) -> int:
-        """Return the size of the event topics. Watermarks and Kafka's own topics do not grow with the cases."""
-        segments = (self.home.path / "brokers").rglob("*.log")
-        return sum(
-            segment.stat().st_size
-            for segment in segments
-            if segment.stem.isdigit() and not re.search("^__|watermark", segment.parent.name)
-        )
 
     def _sum_by_group(self, read_tree: Callable[[int], float]) -> Counter[str]:
         """Return a figure of each group of processes, such as `intake-api`, including the processes' children."""

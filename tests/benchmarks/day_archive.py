@@ -1,4 +1,4 @@
-"""Part of the `region` benchmark: store many ended cases, by copying real ones in SQL, and measure the databases.
+"""Part of the `day` benchmark: store many ended cases, by copying real ones in SQL.
 
 A copy has all the rows and index entries of its original, but not the large texts that are read only when that case is
 opened: 100,000 whole copies would need over 30 GB. Its events lie before every checkpoint, so they are neither sent to
@@ -6,7 +6,6 @@ Kafka nor folded again.
 """
 
 import asyncio
-from collections import Counter
 from contextlib import suppress
 
 import asyncpg
@@ -16,8 +15,6 @@ from tests.benchmarks.case_copies import ID_COLUMN_NAMES, LIST_READ_MODEL_COLUMN
 from tests.journeys.installation import CASE_SERVICES
 
 COPIES_PER_TRANSACTION = 10
-LIST_ENDED_CASES_SQL = """select array_agg(subject) from views.register
-  where outcome in ('granted', 'refused') and provider = 'sozak-social'"""
 EVENT_COLUMNS = "tx, id, stream, version, subject, type, data, meta, at, origin"
 EMPTIED_COLUMNS = {
     ("cabinet", "state"),
@@ -38,15 +35,6 @@ COPY_EVENTS_SQL = f"""insert into events({EVENT_COLUMNS})
   select '1', overlay(id placing prefix from 1)::uuid, overlay(stream placing prefix from length(stream) - 35), version,
     overlay(subject placing prefix from 1), type, '{{}}', '{{}}', at, origin
   from {COPIES_SQL}, original_events order by copy"""
-TABLE_BYTES_SQL = "select relname = 'documents', sum(pg_total_relation_size(relid)) from pg_stat_user_tables group by 1"
-
-
-async def list_ended_demo_cases(postgres: EmbeddedPostgres) -> list[str]:
-    intake = await connect_to_service(postgres, "intake")
-    try:
-        return list(await intake.fetchval(LIST_ENDED_CASES_SQL))
-    finally:
-        await intake.close()
 
 
 async def store_copies(postgres: EmbeddedPostgres, originals: list[str], case_count: int) -> None:
@@ -93,18 +81,3 @@ def _copy_column(table: str, name: str, type_name: str) -> str:
     if name == "subject" or (name in ID_COLUMN_NAMES and type_name == "uuid"):
         return f"overlay(v.{name}::text placing prefix from 1)::{type_name}"
     return "v.number || copy" if (name, type_name) == ("number", "text") else f'v."{name}"'
-
-
-async def measure_table_bytes(postgres: EmbeddedPostgres) -> Counter[str]:
-    """Compact the case services' tables, and return their bytes as `documents` and `records`, with the indexes."""
-    sizes = Counter[str]()
-    for service in CASE_SERVICES:
-        connection = await connect_to_service(postgres, service)
-        try:
-            for (table,) in await connection.fetch("select relid::regclass::text from pg_stat_user_tables"):
-                await connection.execute(f"vacuum full {table}")
-            for is_documents, size in await connection.fetch(TABLE_BYTES_SQL):
-                sizes["documents" if is_documents else "records"] += int(size)
-        finally:
-            await connection.close()
-    return sizes
