@@ -305,7 +305,7 @@ class ApiClient(TypedRoutes):
         except (httpx.InvalidURL, UnicodeEncodeError) as error:
             raise ApiError(404, {}) from error
         self.is_token_outdated |= "Reglament-Token-Outdated" in response.headers
+        self.now = response.headers.get("Reglament-Now", self.now)
         if response.is_error:
             raise ApiError.from_response(response)
-        self.now = response.headers.get("Reglament-Now", self.now)
         return response

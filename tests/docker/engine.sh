@@ -57,7 +57,9 @@ run_daemon() { # Empty folders hide other engines' sockets, and take what contai
 import_stand_in() { # FOLDER TAG INSTRUCTION...
     local changes=(--change='ENV LANG=C.UTF-8 PATH=/opt/tools/bin:/usr/sbin:/usr/bin' --change='CMD ["bash"]')
     for instruction in "${@:3}"; do changes+=(--change="$instruction"); done
-    tar --create --numeric-owner -C "$cache/images/base" . -C "$cache/images/$1" . | docker import "${changes[@]}" - "$2"
+    mount --mkdir -t overlay -o "lowerdir=$cache/images/$1:$cache/images/base" overlay "$work/$1" ||
+        skip "but the machine refuses to mount an overlay"
+    tar --create --numeric-owner -C "$work/$1" . | docker import "${changes[@]}" - "$2"
 }
 
 image_of() { sed -n "/^  $1:/,/image:/s/ *image: //p" docker-compose.yml; }

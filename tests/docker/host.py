@@ -1,5 +1,6 @@
 """A server with a clone and an operator's shell. The operator is not root, and has umask 027."""
 
+import asyncio
 import json
 import os
 import pwd
@@ -91,10 +92,11 @@ class DockerHost:
         start, verify, rest = script.partition("reglament verify")
         printed = self.run(start)
         await self.wait_until_ready()
-        return printed + self.run(verify + rest)
+        return printed + (self.run(verify + rest) if verify else "")
 
     async def wait_until_ready(self) -> None:
         async def is_ready() -> bool:
+            await asyncio.sleep(1)  # Each question reaches six processes that are busy starting.
             with suppress(httpx.TransportError):
                 return (await http.get("/ready")).is_success
             return False

@@ -3,12 +3,13 @@
 import json
 import re
 from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
+from functools import partial
 from pathlib import Path
 
 import httpx
 
-from reglament.client.client import Client
+from reglament.client.client import Answered, Client
 from reglament.demo.step_requests import COMMISSION_PATH, INTAKE_PATH
 from reglament.storage.home import InstallationHome
 from tests.benchmarks.day_casework import STAGES, Casework
@@ -17,8 +18,9 @@ from tests.benchmarks.day_people import Browsers
 from tests.benchmarks.day_stack import RunningStack
 from tests.deploy.manual_commands import INSTALL
 from tests.docker.host import DockerHost
-from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 
+[ACT] = list_office_codes(1)
 FIRST_OPERATOR = {"number": "900514400217", "name": "Сәуле Омарова", "password": "a long phrase about the steppe"}
 
 
@@ -33,10 +35,18 @@ async def install(host: DockerHost, release: Path, commands: list[str] = INSTALL
     async with _connect(host) as browsers:
         operator = browsers.stack.operator
         await Client(operator.http).command(f"{INTAKE_PATH}/installation/operator", {"code": code, **FIRST_OPERATOR})
-        casework = Casework(await set_up_office(operator, *list_office_codes(1)))
+        await eventually(partial(_is_act_published, operator))  # A worker publishes it when the API is already ready.
+        casework = Casework(await set_up_office(operator, ACT))
         budget = f"{COMMISSION_PATH}/budgets/{casework.office.code}/{get_today().year}"
         await browsers.get(casework.pick_official("head")).api.command(budget, {"amount": "10000000"}, method="PUT")
     return casework
+
+
+async def _is_act_published(operator: Client) -> bool:
+    with suppress(Answered):
+        await operator.get(f"{INTAKE_PATH}/procedures/{ACT}/hardship")
+        return True
+    return False
 
 
 @asynccontextmanager
