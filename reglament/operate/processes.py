@@ -52,11 +52,11 @@ def secrets(
     """Write the secret files that docker-compose.yml needs into REGLAMENT_HOME. By default they set up a demo; set
     DEMO=0 for a real installation.
 
-    In a clone, it also lets the containers read the configuration files in `deploy`.
+    In a clone, it also lets the containers read the shipped configuration in `deploy`.
     """
     from reglament.client.first_operator import told
     from reglament.stack import start as stacks
-    from reglament.stack.mounted_files import CONTAINER_USER_ID, share_mounted_files
+    from reglament.stack.mounted_files import share_mounted_files
     from reglament.stack.secret_files import export_process_secrets
     from reglament.storage.pending_restore import is_restore_pending
 
@@ -68,11 +68,8 @@ def secrets(
     except stacks.EXPECTED_ERRORS as error:
         _exit_with_error(str(error))
     print_result(str(written), as_json, str)
-    for path in share_mounted_files(Path.cwd()):
-        typer.echo(
-            f"warning: Docker's containers cannot read {path}; Reglament's have the user id {CONTAINER_USER_ID}",
-            err=True,
-        )
+    for warning in share_mounted_files(Path()):
+        typer.echo(f"warning: {warning}", err=True)
     if not (home.demonstration or is_restore_pending(home.path)) and (serving := home.read_running_server_info()):
         typer.echo(f"If this installation is new, start it. Then:\n{told(serving[0], home)}", err=True)
 

@@ -51,12 +51,6 @@ def load_compose_services(variables: Mapping[str, str]) -> dict[str, ComposeServ
     }
 
 
-def list_mounted_paths() -> list[str]:
-    """Return the files and folders of the clone that any container mounts."""
-    volumes = (volume for service in _read_compose_file().values() for volume in service.get("volumes", ()))
-    return sorted({volume.partition(":")[0] for volume in volumes if str(volume).startswith("./")})
-
-
 @cache
 def _read_compose_file() -> dict[str, dict[str, Any]]:
     """Read the file only once, so that later edits do not affect a running stack."""

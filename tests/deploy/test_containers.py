@@ -21,7 +21,6 @@ from reglament.stack.compose import (
     COMPOSE_FILE,
     IMAGE_NAME,
     interpolate_compose_variables,
-    list_mounted_paths,
     load_compose_services,
 )
 from reglament.stack.secret_files import write_secrets
@@ -33,6 +32,8 @@ DEPLOY_DIR = COMPOSE_FILE.parent
 SERVICES: dict[str, dict[str, Any]] = yaml.safe_load(COMPOSE_FILE.read_text())["services"]
 OURS = {name: service for name, service in SERVICES.items() if service["image"] == IMAGE_NAME}
 MONITORING = {name: service for name, service in SERVICES.items() if service.get("profiles") == ["monitoring"]}
+VOLUMES = [volume for service in SERVICES.values() for volume in service.get("volumes", [])]
+MOUNTED_PATHS = {volume.partition(":")[0] for volume in VOLUMES if str(volume).startswith("./")}
 DOCKERFILE = (DEPLOY_DIR / "image" / "Dockerfile").read_text()
 
 
@@ -88,36 +89,55 @@ class TestImage:
 
 class TestMountedFiles:
     @pytest.fixture
-    def clone(self, tmp_path, monkeypatch):
-        """It is made as with umask 077."""
-        shutil.copytree(DEPLOY_DIR, tmp_path / "deploy", ignore=shutil.ignore_patterns("libs", "own"))
-        (tmp_path / "docker-compose.yml").touch()
-        (tmp_path / "deploy/own/acts").mkdir(parents=True)
-        for name in ("own/.gitignore", "own/shared.pem", "own/acts/act.yaml", "grafana/tls.key", "../outside.yaml"):
-            (tmp_path / "deploy" / name).touch()
-        (tmp_path / "deploy/tempo/link.yaml").symlink_to(tmp_path / "outside.yaml")
+    def deploy(self, tmp_path, monkeypatch):
+        """The folder of a clone that was made with umask 077."""
+        deploy = shutil.copytree(DEPLOY_DIR, tmp_path / "deploy", ignore=shutil.ignore_patterns("libs", "own"))
+        (deploy / "own").mkdir()
+        for name in ("../docker-compose.yml", "../outside.yaml", "own/.gitignore", "kafka/admin.properties"):
+            (deploy / name).touch()
         for path in tmp_path.rglob("*"):
             path.chmod(0o700 if path.is_dir() else 0o600)
-        (tmp_path / "deploy/own/shared.pem").chmod(0o644)
         monkeypatch.setattr(mounted_files, "CONTAINER_USER_ID", os.getuid() + 1)
-        return tmp_path
+        return deploy
 
-    def test_configuration_is_shared_and_what_may_be_secret_is_only_named(self, clone):
-        before = {path: path.stat().st_mode for path in clone.rglob("*")}
-        named = [str(path.relative_to("deploy")) for path in mounted_files.share_mounted_files(clone)]
-        assert named == ["tempo/link.yaml", "own", "own/acts", "own/acts/act.yaml"]
-        changed = {str(path.relative_to(clone)) for path, mode in before.items() if path.stat().st_mode != mode}
-        assert {"deploy/kafka", "deploy/kafka/in_container.sh", "deploy/collector/config.yaml"} <= changed
-        assert [name for name in changed if re.search(r"own\b|tls|outside", name)] == []
+    def share(self, deploy):
+        """Return the paths that were opened, and those that a warning names."""
+        before = {path: path.stat().st_mode for path in deploy.parent.rglob("*") if path.exists()}
+        warnings = " ".join(mounted_files.share_mounted_files(deploy.parent))
+        opened = {os.path.relpath(path, deploy) for path, mode in before.items() if path.stat().st_mode != mode}
+        return opened, re.findall(r"deploy/([^,; ]+)", warnings)
 
-    def test_own_files_that_the_containers_can_read_are_not_named(self, clone, monkeypatch):
+    def test_only_the_shipped_configuration_is_shared(self, deploy):
+        mounted = {Path(path).relative_to("deploy").parts[0] for path in MOUNTED_PATHS} - {"own"}
+        shipped = {str(path.relative_to(DEPLOY_DIR)) for name in mounted for path in (DEPLOY_DIR / name).rglob("*")}
+        unused = {"prometheus/run.yml", "prometheus/stack.yml", "kafka/agencies.yaml"}
+        needed = {name for name in shipped if re.search(r"\.(ini|json|properties|sh|ya?ml)$", name)} - unused
+        folders = {str(folder) for name in needed for folder in Path(name).parents} - {"."}
+        assert self.share(deploy) == (needed | folders, [])
+        assert (deploy / "grafana/grafana.ini").stat().st_mode & 0o777 == 0o644
+
+    def test_what_containers_cannot_read_is_named_and_left_as_it_is(self, deploy):
+        (deploy / "collector/config.yaml").unlink()
+        (deploy / "tempo/tempo.yaml").unlink()
+        for link in ("tempo/tempo.yaml", "own/outside.pem"):
+            (deploy / link).symlink_to("../../outside.yaml")
+        (deploy / "own/broken.yaml").symlink_to("missing")
+        (deploy / "own/private.yaml").touch(0o600)
+        (deploy / "own/shared.yaml").touch()
+        (deploy / "own/shared.yaml").chmod(0o644)
+        opened, named = self.share(deploy)
+        assert [name for name in opened if re.search(r"own\b|outside", name)] == []
+        own = ["own", "own/broken.yaml", "own/outside.pem", "own/private.yaml"]
+        assert named == ["collector/config.yaml", "tempo/tempo.yaml", *own]
+
+    def test_own_files_of_the_containers_user_are_not_named(self, deploy, monkeypatch):
+        (deploy / "own/private.yaml").touch(0o600)
         monkeypatch.setattr(mounted_files, "CONTAINER_USER_ID", os.getuid())
-        assert [path.name for path in mounted_files.share_mounted_files(clone)] == ["link.yaml"]
+        assert self.share(deploy)[1] == []
 
-    def test_nothing_changes_outside_a_clone(self, clone):
-        (clone / "docker-compose.yml").unlink()
-        assert mounted_files.share_mounted_files(clone) == []
-        assert (clone / "deploy/kafka").stat().st_mode & 0o777 == 0o700
+    def test_nothing_changes_outside_a_clone(self, deploy):
+        (deploy / "../docker-compose.yml").unlink()
+        assert self.share(deploy) == (set(), [])
 
 
 class TestOfficeNetwork:
@@ -160,7 +180,7 @@ class TestMonitoringProfile:
             assert all(port.startswith("127.0.0.1:") for port in service.get("ports", []))
 
     def test_mounted_files_exist(self) -> None:
-        assert {(DEPLOY_DIR.parent / path).exists() for path in list_mounted_paths()} == {True}
+        assert {(DEPLOY_DIR.parent / path).exists() for path in MOUNTED_PATHS} == {True}
 
     def test_spans_reach_tempo_and_grafana_reads_both_stores(self) -> None:
         collector, tempo = read_yaml("collector/config.yaml"), read_yaml("tempo/tempo.yaml")

@@ -96,6 +96,10 @@ class TestEachComposeService:
             assert checked or dependency["condition"] == "service_completed_successfully"
 
 
+def test_broker_logs_no_garbage_collections_into_its_memory():
+    assert COMPOSE_SERVICES["kafka"]["environment"]["KAFKA_GC_LOG_OPTS"] == "-Xlog:gc=off"
+
+
 class TestTrustedProxies:
     @pytest.mark.parametrize("variables", [{}, {"SUBNET_PREFIX": "10.9.8"}])
     def test_only_the_gateway_of_the_containers_network_is_trusted(self, variables: dict[str, str]) -> None:

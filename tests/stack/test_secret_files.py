@@ -5,16 +5,27 @@ from time import time
 
 import pytest
 import yaml
+from typer.testing import CliRunner
 
+from reglament.cli import app
 from reglament.stack.compose import COMPOSE_FILE
 from reglament.stack.secret_files import copy_selected_secrets, export_process_secrets, write_secrets
 from reglament.storage.home import OPERATOR_TOKEN_LIFETIME, InstallationHome
+from reglament.storage.pending_restore import PENDING_RESTORE_FILE
 from shared.identity.tokens import load_private_key, load_public_key
 
 
 @pytest.fixture
 def home(tmp_path: Path) -> InstallationHome:
     return InstallationHome.open(tmp_path / "home", demonstration=True)
+
+
+def test_first_operator_is_not_mentioned_during_a_restore(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    environment = {"DEMO": "0", "REGLAMENT_HOME": str(tmp_path / "home")}
+    assert "first operator" in CliRunner().invoke(app, ["secrets"], env=environment).output
+    (tmp_path / "home" / PENDING_RESTORE_FILE).touch()
+    assert CliRunner().invoke(app, ["secrets"], env=environment).output == f"{tmp_path}/home/secrets\n"
 
 
 def test_export_gives_each_process_only_its_own_secrets(home: InstallationHome, tmp_path: Path) -> None:
