@@ -4,7 +4,7 @@
 # The databases keep the kind of their first start, and no process starts on them as the other kind.
 # `docker compose --profile monitoring up` adds Grafana on http://127.0.0.1:3000, with Prometheus and the trace store Tempo.
 # `docker compose run --rm maintenance backup …` takes a backup; see docs/operations/backup.md.
-# Reglament's containers take their health check from the image.
+# Reglament's containers take their health check from the image. Checks are rare, because Docker spends about 0.1 s of CPU on each.
 name: reglament
 
 x-logging: &logging {driver: json-file, options: {max-size: 20m, max-file: "5"}}
@@ -283,7 +283,7 @@ services:
     healthcheck:
       test: [CMD, pg_isready, --quiet, --host=127.0.0.1, --username=postgres]
       start_period: 60s
-      interval: 10s
+      interval: 20s
       timeout: 5s
       retries: 3
     deploy: {resources: {limits: {cpus: "2", memory: 1G}}}
@@ -313,7 +313,7 @@ services:
     healthcheck:
       test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/9092"]  # Kafka's own tools start a JVM; `topics` tries the login
       start_period: 180s
-      interval: 10s
+      interval: 20s
       timeout: 5s
       retries: 3
     deploy: {resources: {limits: {cpus: "2", memory: 1G}}}

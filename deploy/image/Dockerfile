@@ -19,6 +19,6 @@ ENV REGLAMENT_HOME=/var/lib/reglament HOST=0.0.0.0 PORT=8000
 VOLUME /var/lib/reglament
 EXPOSE 8000
 STOPSIGNAL SIGTERM
-HEALTHCHECK --start-period=60s --interval=30s --timeout=5s CMD ["/bin/bash", "/opt/reglament/deploy/image/is_ready.sh"]
+HEALTHCHECK --start-period=60s --interval=60s --timeout=5s CMD ["/bin/bash", "/opt/reglament/deploy/image/is_ready.sh"]
 ENTRYPOINT ["/opt/reglament/.venv/bin/reglament"]
 CMD ["run"]
