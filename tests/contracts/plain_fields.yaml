@@ -51,7 +51,7 @@ The number of a complaint, and the digests of its scans: >
   ComplaintRegistered.number ComplaintRegistered.scans
 
 An error code of the mail server or the SMS gateway: >
-  ConvocationNotDelivered.reason EmailDelivery.Failed.reason EmailDelivery.GivenUp.reason NewWorkNotDelivered.reason
+  ConvocationNotDelivered.reason MessageDelivery.Failed.reason MessageDelivery.GivenUp.reason NewWorkNotDelivered.reason
   NoticeNotDelivered.reason SmsNotDelivered.reason
 
 About a sitting as a whole, and told to all its members: >

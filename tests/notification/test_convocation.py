@@ -10,7 +10,7 @@ import httpx
 import pytest
 
 from services.notification.mail.deliver import send_pending_mail
-from services.notification.mail.domain import EmailDelivery
+from services.notification.mail.domain import MessageDelivery
 from services.notification.mail.projections import PENDING_MAIL_PROJECTION
 from services.notification.main import MAIL_SOURCES, create_notification_app
 from shared.contracts.commission import SittingCancelled
@@ -210,5 +210,5 @@ class TestDeliveryUpcast:
             "application": str(UUID(int=2)),
             "at": "2019-12-01T00:00:00Z",
         }
-        EmailDelivery.Attempted.upcast_v1_v2(data)
+        MessageDelivery.Attempted.upcast_v1_v2(data)
         assert (data["subject"], data["member"], "application" in data) == (str(UUID(int=2)), None, False)

@@ -9,7 +9,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from services.notification.mail.domain import EmailDelivery
+from services.notification.mail.domain import MessageDelivery
 from services.notification.mail.rules import load_mail_retry_settings
 from services.notification.mail.smtp import MailServerUnavailable, SmtpConnection
 from services.notification.settings import MailSettings
@@ -269,8 +269,8 @@ class TestApplicantEmail:
 class TestDeliveryAggregate:
     """The retry delays are 15, 30, 60, 240 and 720 minutes."""
 
-    def new_delivery(self) -> EmailDelivery:
-        return EmailDelivery(UUID(int=1), UUID(int=2), None, FIRST_ATTEMPT_AT)
+    def new_delivery(self) -> MessageDelivery:
+        return MessageDelivery(UUID(int=1), UUID(int=2), None, FIRST_ATTEMPT_AT)
 
     def test_attempt_without_an_outcome_is_counted_and_retried(self) -> None:
         delivery = self.new_delivery()

@@ -90,7 +90,7 @@ async def replace_case(expected: ExpectedVersions) -> None:
 @router.get("/fails/{how}", dependencies=[Depends(allow_anyone)])
 async def fail(how: str) -> dict[str, str]:
     errors: dict[str, Exception] = {
-        "not-open": ProcedureStepNotOpenYet(paragraph="000 §5.2"),
+        "not-open": ProcedureStepNotOpenYet(paragraph="§5.2"),
         "connection": asyncpg.ConnectionDoesNotExistError(),
         "refused": ConnectionRefusedError(),
         "nul": asyncpg.CharacterNotInRepertoireError(),
@@ -363,7 +363,7 @@ class TestErrorResponses:
     async def test_not_open_yet_has_paragraph_and_retry_after(self, client: AsyncClient) -> None:
         response = await client.get(f"{PREFIX}/fails/not-open", headers={"Accept-Language": "en"})
         problem_body = assert_problem(response, 409, "not-open-yet")
-        assert problem_body["paragraph"] == "000 §5.2"
+        assert problem_body["paragraph"] == "§5.2"
         assert response.headers["retry-after"] == "1"
 
     @pytest.mark.parametrize("how", ["connection", "refused"])

@@ -6,7 +6,7 @@ from email.message import EmailMessage
 from functools import partial
 from uuid import UUID
 
-from services.notification.mail.domain import EmailDelivery
+from services.notification.mail.domain import MessageDelivery
 from services.notification.mail.loop import POLL_SECONDS, AttemptOutcome, PendingMessageSender, run_delivery_loop
 from services.notification.mail.metrics import CHANNEL_COUNTERS, MAIL_COUNTERS_BY_OUTCOME
 from services.notification.mail.pending import PendingMail, PendingMailIteratorFactory
@@ -68,10 +68,10 @@ class PendingEmailSender(PendingMessageSender[MailSettings, PendingMail]):
             batch[pending.subject, pending.member] = pending
         return attempts + await self.try_sending_batch(list(batch.values()))
 
-    def _create_delivery(self, pending: PendingMail) -> EmailDelivery:
-        return EmailDelivery(pending.message_id, UUID(pending.subject), pending.member, self.now, pending.sending)
+    def _create_delivery(self, pending: PendingMail) -> MessageDelivery:
+        return MessageDelivery(pending.message_id, UUID(pending.subject), pending.member, self.now, pending.sending)
 
-    async def _try_sending(self, work: UnitOfWork, pending: PendingMail, delivery: EmailDelivery | None) -> bool:
+    async def _try_sending(self, work: UnitOfWork, pending: PendingMail, delivery: MessageDelivery | None) -> bool:
         mail = await pending.compose(work, self.settings)
         server = await SmtpConnection.connect(self.settings) if mail else None
         try:
@@ -99,9 +99,9 @@ class PendingEmailSender(PendingMessageSender[MailSettings, PendingMail]):
             self._queue_failure(pending, failure.reason, permanent=failure.permanent)
         else:
             CHANNEL_COUNTERS["email", "delivered"].inc()
-            self._queue_outcome(pending, EmailDelivery.mark_delivered)
+            self._queue_outcome(pending, MessageDelivery.mark_delivered)
 
-    async def _commit_outcomes(self, outcomes: Sequence[AttemptOutcome]) -> list[EmailDelivery]:
+    async def _commit_outcomes(self, outcomes: Sequence[AttemptOutcome]) -> list[MessageDelivery]:
         deliveries = await super()._commit_outcomes(outcomes)
         for delivery in deliveries:
             MAIL_COUNTERS_BY_OUTCOME[delivery.outcome].inc()

@@ -1,5 +1,4 @@
-"""The EmailDelivery aggregate tracks one e-mail or SMS. Every attempt is recorded before it is made. Timestamps are
-system time.
+"""Tracks one e-mail or SMS. Every attempt is recorded before it is made. Timestamps are system time.
 
 If the process crashes before recording the outcome, the attempt still counts and is repeated with the same Message-ID.
 After the last attempt, delivery is given up. An SMS has no such id, so it is repeated only after a recorded failure.
@@ -25,7 +24,7 @@ SMS_STREAM_PREFIX = "delivery:sms-"
 DeliveryChannel = Literal["email", "sms"]
 
 
-class EmailDelivery(Aggregate):
+class MessageDelivery(Aggregate):
     """The delivery of one e-mail or SMS, with all its attempts.
 
     `subject` is not the e-mail's subject line. It is the id of what the e-mail is about:
@@ -172,10 +171,10 @@ class EmailDelivery(Aggregate):
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
-    "delivery.attempted": EmailDelivery.Attempted,
-    "delivery.attempted-again": EmailDelivery.AttemptedAgain,
-    "delivery.failed": EmailDelivery.Failed,
-    "delivery.accepted": EmailDelivery.Accepted,
-    "delivery.delivered": EmailDelivery.Delivered,
-    "delivery.given-up": EmailDelivery.GivenUp,
+    "delivery.attempted": MessageDelivery.Attempted,
+    "delivery.attempted-again": MessageDelivery.AttemptedAgain,
+    "delivery.failed": MessageDelivery.Failed,
+    "delivery.accepted": MessageDelivery.Accepted,
+    "delivery.delivered": MessageDelivery.Delivered,
+    "delivery.given-up": MessageDelivery.GivenUp,
 }

@@ -11,7 +11,7 @@ from uuid import UUID
 
 from opentelemetry.trace import get_current_span
 
-from services.notification.mail.domain import DeliveryChannel, EmailDelivery
+from services.notification.mail.domain import DeliveryChannel, MessageDelivery
 from services.notification.mail.metrics import CHANNEL_COUNTERS
 from services.notification.mail.pending import PendingMessage
 from services.notification.mail.rules import MailRetrySettings
@@ -68,7 +68,7 @@ class AttemptOutcome(NamedTuple):
     """`record` writes it to the message's delivery. `traceparent` names the attempt's span."""
 
     pending: PendingMessage
-    record: Callable[[EmailDelivery, datetime], None]
+    record: Callable[[MessageDelivery, datetime], None]
     at: datetime
     traceparent: str | None
 
@@ -91,10 +91,10 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
     def rules(self) -> MailRetrySettings: ...
 
     @abstractmethod
-    def _create_delivery(self, pending: PendingT) -> EmailDelivery: ...
+    def _create_delivery(self, pending: PendingT) -> MessageDelivery: ...
 
     @abstractmethod
-    async def _try_sending(self, work: UnitOfWork, pending: PendingT, delivery: EmailDelivery | None) -> bool:
+    async def _try_sending(self, work: UnitOfWork, pending: PendingT, delivery: MessageDelivery | None) -> bool:
         """Record an attempt, send the message and queue the outcome. Return True if an attempt was made."""
 
     def is_postponed(self, pending: PendingT) -> bool:
@@ -126,7 +126,7 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
     async def _try_sending_if_due(self, pending: PendingT) -> bool:
         work = await self.node.begin_unit_of_work()
         with self._postpone_on_error(pending):
-            delivery = await work.find_aggregate(EmailDelivery, self._get_delivery_id(pending))
+            delivery = await work.find_aggregate(MessageDelivery, self._get_delivery_id(pending))
             if delivery and not delivery.is_next_attempt_due(self.now, self.rules):
                 self._postpone(pending, delivery.next_attempt_at(self.rules))
                 return False
@@ -152,12 +152,12 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
                 self._postpone(pending, self.now)
 
     def _get_delivery_id(self, pending: PendingMessage) -> str:
-        return EmailDelivery.create_id(pending.message_id, self.channel)
+        return MessageDelivery.create_id(pending.message_id, self.channel)
 
     def _postpone(self, pending: PendingMessage, until: datetime) -> None:
         self.not_before[pending.message_id] = max(until, self.now + RECHECK_DELAY)
 
-    async def _record_attempt(self, work: UnitOfWork, pending: PendingT, delivery: EmailDelivery | None) -> bool:
+    async def _record_attempt(self, work: UnitOfWork, pending: PendingT, delivery: MessageDelivery | None) -> bool:
         """Commit an attempt before it is made. Return False if the delivery was given up instead."""
         should_send = delivery.start_delivery_attempt(self.now, self.rules) if delivery else True
         work.save_aggregate(delivery or self._create_delivery(pending))
@@ -170,17 +170,17 @@ class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
             pending, lambda delivery, at: delivery.record_failed_attempt(reason, at, self.rules, permanent=permanent)
         )
 
-    def _queue_outcome(self, pending: PendingT, record: Callable[[EmailDelivery, datetime], None]) -> None:
+    def _queue_outcome(self, pending: PendingT, record: Callable[[MessageDelivery, datetime], None]) -> None:
         self._outcomes.append(AttemptOutcome(pending, record, datetime.now(UTC), current_traceparent()))
 
-    async def _commit_outcomes(self, outcomes: Sequence[AttemptOutcome]) -> list[EmailDelivery]:
+    async def _commit_outcomes(self, outcomes: Sequence[AttemptOutcome]) -> list[MessageDelivery]:
         streams = [self._get_delivery_id(outcome.pending) for outcome in outcomes]
-        deliveries: list[EmailDelivery] = []
+        deliveries: list[MessageDelivery] = []
 
         async def save_delivery_outcome(work: UnitOfWork) -> str:
             await work.load_stream_heads(outcome.pending.subject for outcome in outcomes)
             await work.prefetch_events((), streams)
-            deliveries[:] = [await work.load_aggregate(EmailDelivery, stream) for stream in streams]
+            deliveries[:] = [await work.load_aggregate(MessageDelivery, stream) for stream in streams]
             for outcome, delivery in zip(outcomes, deliveries, strict=True):
                 outcome.record(delivery, outcome.at)
                 with continue_trace(outcome.traceparent):

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import Any
 
-from services.notification.mail.domain import EmailDelivery
+from services.notification.mail.domain import MessageDelivery
 from shared.contracts.common import PublicFact
 from shared.contracts.notification import (
     ConvocationDelivered,
@@ -19,13 +19,13 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def map_delivery_to_integration_events(
-    event: DomainEvent, delivery: EmailDelivery, work: UnitOfWork
+    event: DomainEvent, delivery: MessageDelivery, work: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
     """Map a delivered or abandoned e-mail to the integration event for its recipient: applicant, member or official."""
     if delivery.subject == delivery.message:
         return
     if delivery.sending is not None:
-        if isinstance(event, EmailDelivery.Delivered):
+        if isinstance(event, MessageDelivery.Delivered):
             yield (
                 str(delivery.subject),
                 SheetMailed(happened_at=work.now, letter=delivery.message, sending=delivery.sending),
@@ -43,7 +43,7 @@ def map_delivery_to_integration_events(
     else:
         fields |= {"message": delivery.message}
     match event:
-        case EmailDelivery.Delivered():
+        case MessageDelivery.Delivered():
             yield str(delivery.subject), delivered.model_validate(fields)
-        case EmailDelivery.GivenUp(reason=reason):
+        case MessageDelivery.GivenUp(reason=reason):
             yield str(delivery.subject), not_delivered.model_validate({**fields, "reason": reason})

@@ -1,6 +1,7 @@
 """Describes where a benefit is paid to. Bank accounts are decrypted for each request and are not kept in a read model."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -18,22 +19,28 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 
 
-def build_payment_fields_for_applicant(case: Case) -> dict[str, Any]:
-    """Return the response fields `payment`, `paid_on`, `paid_to` and `held` of an applicant's own benefit."""
+@dataclass(frozen=True, slots=True)
+class PaymentFields:
+    """The fields of `ReceivedBenefitResponse` that say where the money went, and where it goes next."""
+
+    payment: dict[str, Any] | None
+    paid_on: date | None
+    paid_to: dict[str, Any] | None
+    held: PaymentHoldReason | None
+
+
+def build_payment_fields_for_applicant(case: Case) -> PaymentFields:
     paid = case.get_latest_event(PaymentMade)
-    return {
-        "payment": describe_payment_details(case),
-        "paid_on": find_confirmed_date_of_last_payment(case),
-        "paid_to": describe_payment_destination(paid.to if paid else None),
-        "held": find_payment_hold_reason(case),
-    }
+    return PaymentFields(
+        payment=describe_payment_details(case),
+        paid_on=find_confirmed_date_of_last_payment(case),
+        paid_to=describe_payment_destination(paid.to if paid else None),
+        held=find_payment_hold_reason(case),
+    )
 
 
-async def build_payment_fields_for_listed_recipient(work: UnitOfWork, case: Case, benefit: EventRow) -> dict[str, Any]:
-    """Return the response fields `payment`, `paid_on`, `paid_to` and `held` for a person on a list of recipients.
-
-    `benefit` is that person's row in the read model of received benefits.
-    """
+async def build_payment_fields_for_listed_recipient(work: UnitOfWork, case: Case, benefit: EventRow) -> PaymentFields:
+    """`benefit` is the person's row in the read model of received benefits."""
     rows = sorted(await work.load_events(benefit["subject"]), key=lambda row: row.version)
     listed = next(work.parse_event(PeopleListed, row) for row in rows if row.type == PeopleListed.name())
     account = next(person.account for person in listed.people if person.person == benefit["person"])
@@ -54,7 +61,7 @@ async def build_payment_fields_for_listed_recipient(work: UnitOfWork, case: Case
         {**(describe_payment_destination(details) or {}), "changes": changes} if details.iban or details.cash else None
     )
     paid_on = _find_day_treasury_paid_recipient(work, rows, benefit["person"])
-    return {"payment": current, "paid_on": paid_on, "paid_to": describe_payment_destination(paid_to), "held": held}
+    return PaymentFields(payment=current, paid_on=paid_on, paid_to=describe_payment_destination(paid_to), held=held)
 
 
 def _find_day_treasury_paid_recipient(work: UnitOfWork, batch_rows: Iterable[EventRow], person: UUID) -> date | None:

@@ -2,13 +2,12 @@
 
 from datetime import date, datetime
 from decimal import Decimal
-from typing import Any
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.notification.cabinet.payment_details import PaymentDestinationResponse, PaymentDetailsResponse
-from services.notification.received.payment_details import build_payment_fields_for_applicant
+from services.notification.received.payment_details import PaymentFields, build_payment_fields_for_applicant
 from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.money.benefit_texts import calculate_max_benefit_payment, describe_benefit, get_benefit_definition
@@ -88,25 +87,25 @@ class ReceivedBenefitResponse(BaseModel):
 
 
 def build_benefit_response_for_listed_recipient(
-    case: Case, row: EventRow, payment: dict[str, Any], language: Language
+    case: Case, row: EventRow, payment: PaymentFields, language: Language
 ) -> ReceivedBenefitResponse:
     share = ShareChanged.model_validate_json(row["share"]) if row["share"] else None
     gives = get_benefit_of_listed_person(case, Giving.model_validate_json(row["gives"]), share)
     paid = case.get_latest_event(ListPaid)
-    paid_at = paid.happened_at if paid and not payment["held"] else None
+    paid_at = paid.happened_at if paid and not payment.held else None
     status = Standing(due=() if paid_at else (gives.first,), owed=ZERO_TENGE)
     is_returned = False
     if share:
         status, paid_at, is_returned = share.standing, share.paid_at, share.sent_back
-    extra_fields = {"application": None, "day": row["day"], "sent_back": is_returned and bool(status.due)}
-    extra_fields |= payment
     return _build_received_benefit_response(
         case,
         gives,
         status,
-        paid_at,
+        payment,
         language,
-        **extra_fields,
+        paid_at=paid_at,
+        sent_back=is_returned and bool(status.due),
+        day=row["day"],
     )
 
 
@@ -118,17 +117,18 @@ def build_benefit_response_for_applicant(case: Case, gives: Giving, language: La
     )
     is_due_again = bool(returns) and returns[-1].month in status.due
     paid_at = None if is_due_again else paid.happened_at if paid else find_time_of_old_payment(case)
-    extra_fields: dict[str, Any] = {"application": case.application, "day": None, "sent_back": is_due_again}
-    extra_fields |= build_payment_fields_for_applicant(case) | {"disputed": is_overpayment_debt_disputed(case)}
-    if replacement := find_grant_replaced_event(case):
-        extra_fields |= {"replaced_by": replacement.number}
+    replacement = find_grant_replaced_event(case)
     return _build_received_benefit_response(
         case,
         gives,
         status,
-        paid_at,
+        build_payment_fields_for_applicant(case),
         language,
-        **extra_fields,
+        paid_at=paid_at,
+        sent_back=is_due_again,
+        application=case.application,
+        replaced_by=replacement.number if replacement else None,
+        disputed=is_overpayment_debt_disputed(case),
     )
 
 
@@ -146,17 +146,27 @@ def _sum_arrears(case: Case, gives: Giving, status: Standing) -> str | None:
 
 
 def _build_received_benefit_response(
-    case: Case, gives: Giving, status: Standing, paid_at: datetime | None, language: Language, **extra_fields: Any
+    case: Case,
+    gives: Giving,
+    status: Standing,
+    payment: PaymentFields,
+    language: Language,
+    *,
+    paid_at: datetime | None,
+    sent_back: bool,
+    day: date | None = None,
+    application: UUID | None = None,
+    replaced_by: str | None = None,
+    disputed: bool = False,
 ) -> ReceivedBenefitResponse:
     texts, determined = describe_benefit(case.procedure, gives), case.get_latest_event(ApplicationDetermined)
     benefit = get_benefit_definition(case.procedure, gives)
     # A sum that was taken over may lack the index, and a schedule has a limit for each month.
     has_known_limit = (gives.figure or not benefit.mci) and gives.schedule is None
-    if not status.due or (determined and determined.in_kind):
-        extra_fields["held"] = None
-    if paid_at is None:
-        extra_fields["paid_on"] = None
+    is_money_due = bool(status.due) and not (determined and determined.in_kind)
     return ReceivedBenefitResponse(
+        application=application,
+        replaced_by=replaced_by,
         number=case.registered.number,
         provider=getattr(get_display_names(case.edition).provider, language),
         what=texts["what"][language],
@@ -166,12 +176,18 @@ def _build_received_benefit_response(
         months=texts["months"][language] if "months" in texts else None,
         limit=texts["limit"][language],
         goods=determined.in_kind.text if determined and determined.in_kind else None,
+        day=day,
         paid_at=paid_at and paid_at.astimezone(case.calendar.zone),
+        paid_on=payment.paid_on if paid_at else None,
+        paid_to=payment.paid_to,
+        payment=payment.payment,
+        held=payment.held if is_money_due else None,
+        sent_back=sent_back,
         next=min(status.due, default=None),
         remainder=status.sums[0] if paid_at and status.sums and not gives.every else None,
         arrears=_sum_arrears(case, gives, status) if paid_at else None,
         stopped=status.ground and get_titles_of_reasons_to_stop_benefit(case, language)[status.ground],
         since=status.since,
+        disputed=disputed,
         **describe_debt(status),
-        **extra_fields,
     )

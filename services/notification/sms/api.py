@@ -8,7 +8,7 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import PlainTextResponse
 
-from services.notification.mail.domain import EmailDelivery
+from services.notification.mail.domain import MessageDelivery
 from services.notification.mail.metrics import CHANNEL_COUNTERS
 from services.notification.sms.refusals import UnknownSms
 from services.notification.sms.rules import SmsFailureReason
@@ -42,7 +42,7 @@ async def take_sms_report(
     failure = FAILURE_BY_STATUS.get(status)
 
     async def record_sms_report(work: UnitOfWork) -> str:
-        delivery = await work.find_aggregate(EmailDelivery, EmailDelivery.create_id(message, "sms"))
+        delivery = await work.find_aggregate(MessageDelivery, MessageDelivery.create_id(message, "sms"))
         if delivery is None:
             raise UnknownSms
         await work.load_stream_version_before_append(str(delivery.subject))
@@ -57,4 +57,4 @@ async def take_sms_report(
 
 
 def _compute_digest(secret: bytes, message: UUID) -> str:
-    return compute_keyed_digest(secret, "sms-report", EmailDelivery.create_id(message, "sms"))
+    return compute_keyed_digest(secret, "sms-report", MessageDelivery.create_id(message, "sms"))

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from services.notification.cabinet.messages import find_applicant_message
 from services.notification.cabinet.turns import find_turn_of_notice
-from services.notification.mail.domain import EmailDelivery
+from services.notification.mail.domain import MessageDelivery
 from services.notification.mail.loop import PendingMessageSender
 from services.notification.mail.metrics import CHANNEL_COUNTERS
 from services.notification.mail.pending import PendingMessage
@@ -48,10 +48,10 @@ class PendingSmsSender(PendingMessageSender[SmsSettings, PendingMessage]):
     def rules(self) -> SmsRules:
         return load_sms_rules()
 
-    def _create_delivery(self, pending: PendingMessage) -> EmailDelivery:
-        return EmailDelivery(pending.message_id, UUID(pending.subject), None, self.now, channel="sms")
+    def _create_delivery(self, pending: PendingMessage) -> MessageDelivery:
+        return MessageDelivery(pending.message_id, UUID(pending.subject), None, self.now, channel="sms")
 
-    async def _try_sending(self, work: UnitOfWork, pending: PendingMessage, delivery: EmailDelivery | None) -> bool:
+    async def _try_sending(self, work: UnitOfWork, pending: PendingMessage, delivery: MessageDelivery | None) -> bool:
         case = await load_case(work, pending.subject)
         text = await _compose_if_current(work, case, pending.message_id)
         phone = find_mobile_number(case, pending.message_id)
@@ -78,7 +78,7 @@ class PendingSmsSender(PendingMessageSender[SmsSettings, PendingMessage]):
             self._queue_refusal(pending, failure)
         else:
             CHANNEL_COUNTERS["sms", "accepted"].inc()
-            self._queue_outcome(pending, EmailDelivery.mark_accepted)
+            self._queue_outcome(pending, MessageDelivery.mark_accepted)
 
     def _queue_refusal(self, pending: PendingMessage, failure: SmsSendFailed) -> None:
         log("sms-failed", level=WARNING, subject=pending.subject, reason=failure.reason, detail=failure.detail)

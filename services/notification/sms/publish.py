@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from services.notification.mail.domain import EmailDelivery
+from services.notification.mail.domain import MessageDelivery
 from shared.contracts.common import PublicFact
 from shared.contracts.delivery import SmsAccepted, SmsDelivered, SmsNotDelivered
 from shared.kernel.commands.aggregate import DomainEvent
@@ -10,13 +10,13 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def map_sms_to_integration_events(
-    event: DomainEvent, delivery: EmailDelivery, work: UnitOfWork
+    event: DomainEvent, delivery: MessageDelivery, work: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
     application = str(delivery.subject)
     match event:
-        case EmailDelivery.Accepted():
+        case MessageDelivery.Accepted():
             yield application, SmsAccepted(happened_at=work.now, message=delivery.message)
-        case EmailDelivery.Delivered():
+        case MessageDelivery.Delivered():
             yield application, SmsDelivered(happened_at=work.now, message=delivery.message)
-        case EmailDelivery.GivenUp(reason=reason):
+        case MessageDelivery.GivenUp(reason=reason):
             yield application, SmsNotDelivered(happened_at=work.now, message=delivery.message, reason=reason)
