@@ -104,7 +104,7 @@ fuzz: $(VENV)/.installed-test ## fuzz the parsing of signatures for MINUTES=60 (
 fuzz-rules: $(VENV)/.installed-test ## fuzz the expressions of regulations for MINUTES=30 (ARGS="--seed 1")
 	@$(BIN)/python -m tests.rules.fuzz --minutes $(or $(MINUTES),30) $(ARGS)
 
-bench: $(VENV)/.installed-test ## run the benchmarks and write tests/benchmarks/RESULTS.md (ONLY=whole,office; BESIDE=COMMIT; QUICK=1)
+bench: $(VENV)/.installed-test ## run the benchmarks and write tests/benchmarks/RESULTS.md (ONLY=whole,office; BESIDE=1.2.0; QUICK=1)
 	@$(BIN)/python -m tests.benchmarks $(ONLY:%=--only=%) $(BESIDE:%=--beside=%) $(if $(QUICK),--quick)
 
 lock: ## update the lock files from pyproject.toml (needs uv)

@@ -1,6 +1,6 @@
 """Run the benchmarks and update RESULTS.md.
 
-Usage: `python -m tests.benchmarks [--only whole,office] [--beside COMMIT] [--quick]`.
+Usage: `python -m tests.benchmarks [--only whole,office] [--beside 1.2.0] [--quick]`.
 """
 
 import argparse
@@ -17,13 +17,13 @@ from reglament.interpreter import tune_interpreter_after_startup
 from shared.telemetry.log import configure_logging
 from tests.benchmarks.framework import Report, RunOptions
 from tests.benchmarks.machine import describe_machine, read_steal_seconds
+from tests.benchmarks.releases import PREVIOUS_VERSION
 from tests.benchmarks.results import render_results_page
 
 BENCHMARK_NAMES = (
     "day",
     "disk",
     "whole",
-    "traces",
     "pages",
     "office",
     "feed",
@@ -31,15 +31,9 @@ BENCHMARK_NAMES = (
     "workers",
     "sockets",
     "backup",
-    "growth",
-    "sweep",
-    "protocol",
     "people",
     "import",
     "payments",
-    "indexation",
-    "calculation",
-    "diagrams",
 )
 RESULTS_FILE = Path(__file__).parent / "RESULTS.md"
 
@@ -48,9 +42,10 @@ def main() -> int:
     arguments = _parse_arguments()
     configure_logging(level=50)
     machine_info, reports = describe_machine(), list[Report | str]()
+    is_saved = not arguments.quick and arguments.beside in ("", PREVIOUS_VERSION)
     for name in arguments.only:
         reports.append(_run_benchmark(name, RunOptions(arguments.quick, arguments.beside)))
-        if not arguments.quick and isinstance(reports[-1], Report):
+        if is_saved and isinstance(reports[-1], Report):
             reports[-1].when += f"; {machine_info['processor']}"  # The other sections may be from another machine.
             RESULTS_FILE.write_text(render_results_page(machine_info, reports[-1:], RESULTS_FILE.read_text()))
     print(render_results_page(machine_info, reports))
@@ -62,7 +57,9 @@ def _parse_arguments() -> argparse.Namespace:
     parser.add_argument(
         "--only", type=_parse_names, default=BENCHMARK_NAMES, help=f"any of {','.join(BENCHMARK_NAMES)}"
     )
-    parser.add_argument("--beside", default="", help="an earlier commit to compare with, where supported")
+    parser.add_argument(
+        "--beside", default="", help=f"{PREVIOUS_VERSION} or a commit to compare with; a commit saves no results"
+    )
     parser.add_argument("--quick", action="store_true", help="smoke test of a few minutes; saves no results")
     return parser.parse_args()
 

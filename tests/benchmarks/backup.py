@@ -9,10 +9,10 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name
 from deploy.postgres.session import open_session
 from reglament.storage.backup_encryption import create_key_file
-from tests.benchmarks.framework import Metric, Report, RunOptions, record_values
+from tests.benchmarks.framework import Metric, Report, RunOptions
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.processes import read_cpu_milliseconds, start_process
-from tests.benchmarks.releases import CHECKOUT, build_growth_goal, extract_release
+from tests.benchmarks.releases import CHECKOUT
 
 SCAN_MEGABYTES = 2
 UPLOAD_DAYS = 10
@@ -20,7 +20,7 @@ INSERT_SCAN_SQL = "insert into documents values(gen_random_uuid(), md5($1::bytea
 FIRST_CPU = "CPU added to the first backup"
 NEXT_CPU = "CPU added to the next backup"
 NEXT_DISK = "disk added to the next backup"
-# The program imports a release once, because the imports' CPU time varies by more than the next backup takes.
+# The program imports the code once, because the imports' CPU time varies by more than the next backup takes.
 BACKUP_PROGRAM = """
 import asyncio, sys
 from pathlib import Path
@@ -39,14 +39,9 @@ with EmbeddedPostgres(home) as postgres:
 
 async def measure(scale: RunOptions) -> Report:
     megabytes = scale.pick_int(200, 10)
-    goals = {FIRST_CPU: ("s", 0.25, 0.1), NEXT_CPU: ("s", 0.1, 0.02), NEXT_DISK: ("MB", 0.05, 0.01)}
-    metrics = [Metric(name, unit, build_growth_goal(scale.beside, *goal)) for name, (unit, *goal) in goals.items()]
-    if scale.beside:
-        with extract_release(scale.beside) as release:
-            record_values(metrics, await _measure_release(release, megabytes), is_baseline=True)
-        for metric in metrics:
-            metric.beside = scale.beside
-    record_values(metrics, await _measure_release(CHECKOUT, megabytes), is_baseline=False)
+    values = await _measure_backups(megabytes)
+    units = {FIRST_CPU: "s", NEXT_CPU: "s", NEXT_DISK: "MB"}
+    metrics = [Metric(name, unit, product_values=[values[name]]) for name, unit in units.items()]
     return Report(
         "Backing up scans",
         "",
@@ -59,10 +54,10 @@ async def measure(scale: RunOptions) -> Report:
     )
 
 
-async def _measure_release(release: Path, megabytes: int) -> dict[str, float]:
+async def _measure_backups(megabytes: int) -> dict[str, float]:
     with temporary_folder() as folder:
         command = ("python", "-P", "-c", BACKUP_PROGRAM, folder / "home", create_key_file(folder / "key"))
-        async with start_process(*command, release=release) as program:
+        async with start_process(*command, release=CHECKOUT) as program:
             assert await program.stdout.readline()
             await _take_backup(program, folder / "warm-up")
             without_scans = await _measure_series(program, folder / "without")

@@ -33,7 +33,7 @@ ACT_CODE = "benefits"
 PROCEDURE = f"{ACT_CODE}/hardship"
 PROVIDER = "benefits-office"
 YEAR = 2040
-"""No bundled figure reaches this year, so the next year's months wait for their index."""
+"""No bundled figure reaches this year, so the benchmark enters the MCI."""
 MCI_TENGE = 5000
 INTAKE_API = "/api/intake/v1"
 COMMISSION_API = "/api/commission/v1"
@@ -51,13 +51,10 @@ class BenefitOffice:
     async def move_clock(self, month: int) -> None:
         await self.operator.put("/api/demonstration/v1/clock", {"now": f"{YEAR}-{month:02d}-17T11:00:00+05:00"})
 
-    async def enter_mci(self, year: int, tenge: int) -> None:
-        figure = {"figure": "mci", "tenge": str(tenge), "since": f"{year}-01-01", "source": "Invented"}
+    async def open_year(self) -> None:
+        await self.move_clock(month=1)
+        figure = {"figure": "mci", "tenge": str(MCI_TENGE), "since": f"{YEAR}-01-01", "source": "Invented"}
         await self.operator.command(f"{INTAKE_API}/acts/{ACT_CODE}/figures", figure)
-
-    async def open_year(self, month: int) -> None:
-        await self.move_clock(month)
-        await self.enter_mci(YEAR, MCI_TENGE)
         for year in (YEAR, YEAR + 1):
             await self.head.command(
                 f"{COMMISSION_API}/budgets/{PROVIDER}/{year}", {"amount": "1000000000"}, method="PUT"
@@ -118,15 +115,15 @@ class BenefitOffice:
         return cost.cpu_seconds, peak.total() - (before.total() - before["postgres"])
 
 
-def write_act(release: Path, folder: Path, **benefit: object) -> None:
-    """Write a copy of Sozak's act in which the head decides alone on one monthly benefit, with these further fields."""
+def write_act(release: Path, folder: Path) -> None:
+    """Write a copy of Sozak's act in which the head decides alone on one monthly benefit."""
     source = release / "shared" / "regulations" / "sozak-2015"
     act, procedure = (yaml.safe_load((source / f"{name}.yaml").read_text()) for name in ("act", "hardship"))
     act |= {"code": ACT_CODE, "in_force": {"since": "2015-04-27", "assumed": True}, "sections": []}
     del act["repealed_by"], act["units"], act["offices"]
     shorten_hardship(procedure)
     procedure["provider"] |= {"code": PROVIDER, "number_prefix": "BEN"}
-    procedure["gives"]["what"] = [next(one for one in procedure["gives"]["what"] if one.get("every")) | benefit]
+    procedure["gives"]["what"] = [next(one for one in procedure["gives"]["what"] if one.get("every"))]
     (folder / "act").mkdir()
     for name, content in {"act": act, "hardship": procedure}.items():
         (folder / "act" / f"{name}.yaml").write_text(yaml.safe_dump(content, allow_unicode=True))

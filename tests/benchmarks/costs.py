@@ -2,9 +2,9 @@
 
 import asyncio
 import time
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable
 
-from tests.benchmarks.framework import Goal, Metric, RoundRunner
+from tests.benchmarks.framework import Metric, RoundRunner
 from tests.benchmarks.processes import read_cpu_milliseconds
 
 CONCURRENCY_LEVELS = 1, 16
@@ -26,12 +26,12 @@ async def run_cases(case: Callable[[], Awaitable[object]], concurrency: int, cou
     return count / (time.perf_counter() - started_at)
 
 
-def make_cpu_measurer(pid: int, run: CaseRunner, count: int, levels: Sequence[int] = CONCURRENCY_LEVELS) -> RoundRunner:
+def make_cpu_measurer(pid: int, run: CaseRunner, count: int) -> RoundRunner:
     """Return a function that runs `count` cases and measures the rate and the CPU time of a process tree."""
 
     async def measure_round() -> dict[str, float]:
         values = {}
-        for n in levels:
+        for n in CONCURRENCY_LEVELS:
             before = read_cpu_milliseconds(pid)
             values[f"{n} at once"] = await run(n, count)
             values[_get_cost_metric_name(n)] = (read_cpu_milliseconds(pid) - before) / count / COMMANDS_PER_CASE
@@ -40,12 +40,9 @@ def make_cpu_measurer(pid: int, run: CaseRunner, count: int, levels: Sequence[in
     return measure_round
 
 
-def build_cost_metrics(beside: str, *goals: Goal) -> list[Metric]:
+def build_cost_metrics(beside: str) -> list[Metric]:
     """Return the CPU-per-command metric of each concurrency, compared with the named baseline or release."""
-    return [
-        Metric(_get_cost_metric_name(n), "ms", goal, beside=beside)
-        for n, goal in zip(CONCURRENCY_LEVELS, goals, strict=True)
-    ]
+    return [Metric(_get_cost_metric_name(n), "ms", beside=beside) for n in CONCURRENCY_LEVELS]
 
 
 def _get_cost_metric_name(concurrency: int) -> str:

@@ -15,7 +15,7 @@ from shared.web.connection_capacity import raise_open_file_limit
 from tests.benchmarks.day_agencies import AGENCY_COUNT
 from tests.benchmarks.day_archive import store_copies
 from tests.benchmarks.day_casework import STAGES
-from tests.benchmarks.day_filling import FILLING_COMMIT, FillingSize, run_region
+from tests.benchmarks.day_filling import FillingSize, run_region
 from tests.benchmarks.day_offices import POSTS_OF_AN_OFFICE
 from tests.benchmarks.day_requests import (
     ENDED_CASE,
@@ -30,7 +30,7 @@ from tests.benchmarks.day_requests import (
 from tests.benchmarks.day_trial import Trial, run_timed_trial, run_trial_beside, search_highest_rate
 from tests.benchmarks.framework import DEFAULT_BASELINE_NAME, Metric, Report, RunOptions
 from tests.benchmarks.processes import CpuMeter
-from tests.benchmarks.releases import CHECKOUT, extract_release
+from tests.benchmarks.releases import CHECKOUT, PREVIOUS_VERSION, extract_release
 
 COST_RATE = 5.0
 """Reloads and batches make a request's cost depend on the rate, so both releases are measured at this one."""
@@ -209,7 +209,7 @@ def _describe_region(size: DaySize) -> str:
     cases, officials = filling.offices * sum(filling.cases_by_stage.values()), filling.offices * len(POSTS_OF_AN_OFFICE)
     return (
         f"A real installation as `reglament stack`, with a mail server. {filling.offices} offices have "
-        f"{cases:,} cases at all stages, which {FILLING_COMMIT} has entered, and {size.copies:,} SQL copies of the ended ones. "
+        f"{cases:,} cases at all stages, which {PREVIOUS_VERSION} has entered, and {size.copies:,} SQL copies of the ended ones. "
         f"{officials} officials have a live page open, and applicants {size.cabinets:,} cabinets. {AGENCY_COUNT} agencies get "
         "webhooks and poll the feed every second."
     )

@@ -25,12 +25,11 @@ from tests.benchmarks.day_stack import RunningStack, run_stack
 from tests.benchmarks.people import generate_iins
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.recipients_table import write_recipients_table
-from tests.benchmarks.releases import CHECKOUT, extract_release
+from tests.benchmarks.releases import CHECKOUT, PREVIOUS_VERSION, extract_release
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.support.agencies import AddedAgency, add_agency
 from tests.support.webhooks import WebhookReceiver, run_receiver
 
-FILLING_COMMIT = "d9ed6dd4b"
 CACHE_FOLDER = CHECKOUT / "build" / "day"
 CASES_PER_FILLED_SITTING = 10
 
@@ -103,7 +102,7 @@ async def _fill_unless_cached(size: FillingSize) -> Path:
     sources = [Path(__file__).with_name(f"day_{name}.py").read_text() for name in ("filling", "casework", "offices")]
     cached = CACHE_FOLDER / f"{get_today()}-{hashlib.sha256(repr([size, sources]).encode()).hexdigest()[:12]}"
     if not (cached / "region.pickle").exists():
-        with extract_release(FILLING_COMMIT) as release, temporary_folder() as folder:
+        with extract_release(PREVIOUS_VERSION) as release, temporary_folder() as folder:
             write_acts(release, folder / "acts", size.offices)
             async with AsyncExitStack() as exits:
                 stack, receiver = await _start(exits, release, folder)

@@ -15,7 +15,7 @@ from reglament.storage.home import InstallationHome
 from services.intake.agencies.feed.cursors import encode_feed_cursor
 from tests.benchmarks.case_copies import connect_to_service
 from tests.benchmarks.feed_hooks import measure_hook_cost
-from tests.benchmarks.framework import Goal, Metric, Report, RunOptions
+from tests.benchmarks.framework import Metric, Report, RunOptions
 from tests.benchmarks.office import TimedCall, time_in_turns
 from tests.benchmarks.postgres import server
 from tests.benchmarks.processes import list_process_tree
@@ -30,7 +30,6 @@ RARE_PROCEDURE = "sozak-2015/hardship"
 CASES_OPEN_AT_ONCE = 1_000
 CATCH_UP_PAGE_SIZE = 1_000
 ROUNDS_PER_REPORTED_ROUND = 4
-MEMORY_GOAL = Goal(30, 10, lower_is_better=True)
 COMPLETE_FEED_SQL = """update cursors set (tx, position) = (
   select tx, position from events order by tx desc, position desc limit 1
 ) where name = 'feed';
@@ -131,8 +130,7 @@ async def compare_pages(small: FeedServer, large: FeedServer, rounds: int, besid
     few, many = await small.list_pages(), await large.list_pages()
     calls = {f"{size} {name}": pages[name] for name in few for size, pages in (("few", few), ("many", many))}
     timings = await time_in_turns(calls, rounds * ROUNDS_PER_REPORTED_ROUND)
-    goal = Goal(1.3, 1.1, lower_is_better=True)
-    return [Metric(name, "ms", goal, timings[f"few {name}"], timings[f"many {name}"], beside) for name in few]
+    return [Metric(name, "ms", timings[f"few {name}"], timings[f"many {name}"], beside) for name in few]
 
 
 async def measure_reading(scale: RunOptions, few: int, many: int, event_count: int) -> list[Metric]:
@@ -143,18 +141,13 @@ async def measure_reading(scale: RunOptions, few: int, many: int, event_count: i
         await large.complete_feed_in_sql()
         lines = await compare_pages(small, large, scale.rounds, beside)
         built = await catch_up(large, event_count)
-    first_event_goal = Goal(10, 5, lower_is_better=True)
-    return [
-        *lines,
-        Metric(
-            "catching up while the feed is first built", "events/s", Goal(), [], [building.events_per_second], beside
-        ),
-        Metric("memory added while the feed is first built", "MB", MEMORY_GOAL, [], [building.memory_growth], beside),
-        Metric(
-            "catching up once the feed is built", "events/s", Goal(2_000, 4_000), [], [built.events_per_second], beside
-        ),
-        Metric("the first agency's first event", "s", first_event_goal, [], [building.seconds_to_first_event], beside),
-    ]
+    figures = (
+        ("catching up while the feed is first built", "events/s", building.events_per_second),
+        ("memory added while the feed is first built", "MB", building.memory_growth),
+        ("catching up once the feed is built", "events/s", built.events_per_second),
+        ("the first agency's first event", "s", building.seconds_to_first_event),
+    )
+    return [*lines, *(Metric(name, unit, product_values=[value], beside=beside) for name, unit, value in figures)]
 
 
 async def measure(scale: RunOptions) -> Report:

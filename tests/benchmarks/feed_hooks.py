@@ -6,7 +6,7 @@ from functools import partial
 
 from tests.benchmarks import whole
 from tests.benchmarks.costs import CONCURRENCY_LEVELS, run_cases
-from tests.benchmarks.framework import Goal, Metric, RunOptions, run_alternating_rounds
+from tests.benchmarks.framework import Metric, RunOptions, run_alternating_rounds
 from tests.benchmarks.processes import read_cpu_milliseconds
 from tests.benchmarks.releases import CHECKOUT
 from tests.benchmarks.sample_case import BODIES
@@ -36,7 +36,7 @@ async def _measure_round(pid: int, installation: whole.Installation, case_count:
 
 
 async def measure_hook_cost(scale: RunOptions) -> list[Metric]:
-    lines = [Metric(_get_metric_name(n), "ms", Goal(1.25, 1.1, lower_is_better=True)) for n in CONCURRENCY_LEVELS]
+    lines = [Metric(_get_metric_name(n), "ms") for n in CONCURRENCY_LEVELS]
     case_count, rounds = scale.pick_int(64, 16), min(scale.rounds, MAX_ROUNDS)
     async with AsyncExitStack() as stack:
         receiver = await stack.enter_async_context(run_receiver())

@@ -4,7 +4,6 @@ import os
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from statistics import median
 
 RoundRunner = Callable[[], Awaitable[Mapping[str, float]]]
 """Function that runs one round of the baseline or the product and returns a value for each metric name."""
@@ -14,7 +13,7 @@ RoundRunner = Callable[[], Awaitable[Mapping[str, float]]]
 class RunOptions:
     """Options of a benchmark run: full size, or a `quick` smoke test.
 
-    `beside` is the commit of an earlier release to compare with, where a benchmark supports it.
+    `beside` is the previous release's version, or a commit, to compare with, where a benchmark supports it.
     """
 
     quick: bool
@@ -31,20 +30,6 @@ class RunOptions:
         return quick if self.quick else full
 
 
-@dataclass(frozen=True, slots=True)
-class Goal:
-    """Minimum and stretch targets for a metric's ratio to its baseline, or for its value if it has no baseline."""
-
-    at_least: float | None = None
-    aim: float | None = None
-    lower_is_better: bool = False
-
-    def is_reached(self, value: float, goal: float | None) -> bool | None:
-        if goal is None:
-            return None
-        return value <= goal if self.lower_is_better else value >= goal
-
-
 DEFAULT_BASELINE_NAME = "baseline"
 
 
@@ -54,7 +39,6 @@ class Metric:
 
     name: str
     unit: str
-    goal: Goal = field(default_factory=Goal)
     baseline_values: list[float] = field(default_factory=list)
     product_values: list[float] = field(default_factory=list)
     beside: str = DEFAULT_BASELINE_NAME
@@ -67,11 +51,6 @@ class Metric:
             if self.baseline_values
             else []
         )
-
-    @property
-    def value(self) -> float:
-        """The figure compared with the goal: the median ratio, or the median value if there is no baseline."""
-        return median(self.ratios) if self.baseline_values else median(self.product_values)
 
 
 def _describe_measurement_time() -> str:

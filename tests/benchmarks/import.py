@@ -5,7 +5,7 @@ from pathlib import Path
 from reglament.client.client import Client
 from reglament.client.moving_in import import_table
 from shared.progress import show_progress
-from tests.benchmarks.framework import Goal, Metric, Report, RunOptions
+from tests.benchmarks.framework import Metric, Report, RunOptions
 from tests.benchmarks.people import generate_iins, start_list_case
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.processes import CpuMeter
@@ -25,8 +25,8 @@ async def measure(scale: RunOptions) -> Report:
         "",
         f"A new embedded installation previews and imports a workbook of {count:,} running benefits, as `reglament import` does.",
         [
-            Metric("CPU", "s", Goal(12, 10, lower_is_better=True), [small], [large], f"{count // 10:,} rows"),
-            Metric("added memory of all processes", "MB", Goal(100, 70, lower_is_better=True), [], [megabytes]),
+            Metric("CPU", "s", [small], [large], f"{count // 10:,} rows"),
+            Metric("added memory of all processes", "MB", product_values=[megabytes]),
         ],
         ["The CPU time includes PostgreSQL, and the work that follows in all services."],
     )

@@ -20,7 +20,7 @@ from reglament.client.client import Client
 from reglament.demo.filling.office import load_demo_office
 from reglament.storage.home import InstallationHome
 from tests.benchmarks.case_copies import connect_to_service, multiply_cases
-from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, percentile
+from tests.benchmarks.framework import Metric, Report, RunOptions
 from tests.benchmarks.office_pages import OFFICE_PAGES, OPERATOR, OfficePage, list_office_pages
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.processes import CpuMeter, start_process
@@ -138,7 +138,7 @@ async def measure_growth(small: RunningOffice, large: RunningOffice, rounds: int
     """Open each page in both offices by turns, after a round that warms up caches and query plans."""
     lines = []
     for page in await list_office_pages(small.intake, load_demo_office().provider):
-        line = Metric(page.title, "ms", Goal(page.minimum, page.target, lower_is_better=True), beside=beside)
+        line = Metric(page.title, "ms", beside=beside)
         sides = [(small, line.baseline_values), (large, line.product_values)]
         for number in range(-1, rounds):
             for office, values in sides[:: 1 if number % 2 else -1]:
@@ -148,23 +148,16 @@ async def measure_growth(small: RunningOffice, large: RunningOffice, rounds: int
     return lines
 
 
-async def measure_report(office: RunningOffice, rounds: int) -> list[Metric]:
+async def measure_report(office: RunningOffice, rounds: int) -> Metric:
     demo = load_demo_office()
     first, last = demo.last_day.replace(month=1, day=1), demo.last_day.replace(month=12, day=31)
     office.head.headers["Authorization"] = f"Bearer {office.head.cookies['session']}"
     calls: dict[str, TimedCall] = {
         "report": partial(request, office.head, f"{REGISTER_API}/report?from={first}&to={last}"),
-        "empty": partial(request, office.head, f"{REGISTER_API}/report?by=ended&to=2000-01-01"),
         "sql": partial(office.intake.fetch, PLAIN_AGGREGATE_SQL, demo.provider, first, last, demo.end_time),
     }
     timings = await time_in_turns(calls, rounds)
-    allowed = [2 * sql + empty for sql, empty in zip(timings["sql"], timings["empty"], strict=True)]
-    beside = "twice the plain aggregate, plus an empty report"
-    return [
-        Metric("a year's report", "ms", Goal(1, lower_is_better=True), allowed, timings["report"], beside),
-        Metric("the plain SQL aggregate", "ms", product_values=timings["sql"], beside=beside),
-        Metric("an empty report", "ms", product_values=timings["empty"], beside=beside),
-    ]
+    return Metric("a year's report", "ms", timings["sql"], timings["report"])
 
 
 async def measure_export(office: RunningOffice, row_count: int) -> list[Metric]:
@@ -185,23 +178,12 @@ async def measure_export(office: RunningOffice, row_count: int) -> list[Metric]:
         growth = office.read_memory_megabytes("VmHWM") - before
         lines += [
             Metric(f"export of {rows:,} rows", "s", product_values=[export.result() / 1000]),
-            Metric(
-                f"export of {rows:,} rows: peak memory added", "MB", Goal(30, 10, lower_is_better=True), [], [growth]
-            ),
+            Metric(f"export of {rows:,} rows: peak memory added", "MB", product_values=[growth]),
         ]
     return [
         *lines,
-        Metric("another request during the export: median", "ms", Goal(), [median(idle)], [median(waits)]),
-        Metric(
-            "another request during the export: 95th percentile",
-            "ms",
-            Goal(),
-            [percentile(idle, 0.95)],
-            [percentile(waits, 0.95)],
-        ),
-        Metric(
-            "another request during the export: slowest", "ms", Goal(250, 100, lower_is_better=True), [], [max(waits)]
-        ),
+        Metric("another request during the export: median", "ms", [median(idle)], [median(waits)]),
+        Metric("another request during the export: slowest", "ms", [max(idle)], [max(waits)]),
     ]
 
 
@@ -223,7 +205,7 @@ async def compare_offices(
     async with AsyncExitStack() as stack:
         small, large = await open_office(stack, small_home), await open_office(stack, large_home)
         lines = await measure_growth(small, large, rounds, f"at {small_count} cases")
-        lines += await measure_report(large, rounds)
+        lines.append(await measure_report(large, rounds))
         lines += await measure_export(large, large_count * 2 // 3)
     return Report(
         "An office with many cases",

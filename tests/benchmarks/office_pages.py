@@ -9,13 +9,11 @@ OPERATOR = "operator"
 
 
 class OfficePage(NamedTuple):
-    """`minimum` and `target` limit how much its cost may grow. With `sought`, the page is a search form's result."""
+    """With `sought`, the page is a search form's result."""
 
     title: str
     visitor: str
     address: str
-    minimum: float = 1.5
-    target: float = 1.1
     sought: str = ""
 
 
@@ -47,7 +45,7 @@ OFFICE_PAGES = (
     OfficePage("a case's history", OPERATOR, "/cases/{granted}/history"),
     OfficePage("who opened a case", OPERATOR, "/cases/{granted}/openings"),
     OfficePage("the System page", OPERATOR, "/system"),
-    OfficePage("the overview", "office-head", "/overview", minimum=2, target=1.2),
+    OfficePage("the overview", "office-head", "/overview"),
     OfficePage("the overview of a year", "office-head", "/overview?from=2016-01-01&to=2016-12-31"),
 )
 CASE_AT_STEP_SQL = (

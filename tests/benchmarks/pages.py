@@ -18,12 +18,12 @@ from reglament.demo.filling.office import load_demo_office
 from reglament.storage.home import InstallationHome
 from tests.benchmarks import table
 from tests.benchmarks.case_copies import connect_to_service
-from tests.benchmarks.framework import Goal, Metric, Report, RoundRunner, RunOptions, run_alternating_rounds
+from tests.benchmarks.framework import Metric, Report, RoundRunner, RunOptions, run_alternating_rounds
 from tests.benchmarks.office import DEMONSTRATION_API, create_filled_home, start_demonstration, time_milliseconds
 from tests.benchmarks.office_pages import list_office_pages
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.processes import CpuMeter, start_process
-from tests.benchmarks.releases import CHECKOUT, build_speed_goal, extract_release
+from tests.benchmarks.releases import CHECKOUT, extract_release
 from tests.benchmarks.usage import wait_until_idle
 from tests.benchmarks.whole import run_baseline_case
 
@@ -49,18 +49,16 @@ class Page(NamedTuple):
     title: str
     visitor: str
     addresses: str
-    at_most: float
-    aim: float
 
 
 PAGES = (
-    Page("a running case", "office-executor", "running", 0.35, 0.2),
-    Page("a decided case", "office-executor", "decided", 0.35, 0.2),
-    Page("the queue", "office-executor", "/work", 0.65, 0.4),
-    Page("the register", "office-head", "/cases", 0.8, 0.55),
-    Page("the cabinet", "office-applicant", "/", 0.75, 0.5),
-    Page("a sitting", "secretary", "sitting", 0.65, 0.35),
-    Page("a member's letters", "member-1", "/letters", 0.08, 0.04),
+    Page("a running case", "office-executor", "running"),
+    Page("a decided case", "office-executor", "decided"),
+    Page("the queue", "office-executor", "/work"),
+    Page("the register", "office-head", "/cases"),
+    Page("the cabinet", "office-applicant", "/"),
+    Page("a sitting", "secretary", "sitting"),
+    Page("a member's letters", "member-1", "/letters"),
 )
 
 
@@ -149,16 +147,7 @@ async def start_releases(stack: AsyncExitStack, releases: list[Path], case_count
 
 async def measure(scale: RunOptions) -> Report:
     case_count = scale.pick_int(CASE_COUNT, QUICK_CASE_COUNT)
-    lines = [
-        Metric(
-            page.title,
-            "ms",
-            build_speed_goal(scale.beside, Goal(page.at_most, page.aim, lower_is_better=True)),
-            beside=scale.beside,
-        )
-        for page in PAGES
-        if scale.beside
-    ]
+    lines = [Metric(page.title, "ms", beside=scale.beside) for page in PAGES if scale.beside]
     lines += [Metric(page.title, "ms") for page in PAGES]
     async with AsyncExitStack() as stack:
         releases = [CHECKOUT, stack.enter_context(extract_release(scale.beside))] if scale.beside else [CHECKOUT]

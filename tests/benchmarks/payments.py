@@ -52,7 +52,7 @@ async def measure_release(release: Path, count: int, suffix: str) -> dict[str, f
             settings = {"SMTP_HOST": "127.0.0.1", "SMTP_PORT": str(server.port)} if mail else {}
             async with run_office(release, folder, **settings) as office:
                 treasury = await add_agency(office.operator, "cases", "money", "pay", procedures=[PROCEDURE])
-                await office.open_year(month=1)
+                await office.open_year()
                 await (_grant_benefits(office, count) if mail else office.import_benefits(folder, count))
                 values |= await _pay_months(office, treasury, mail, count, range(1, MEMORY_MONTH))
             async with run_office(release, folder, **settings) as office:

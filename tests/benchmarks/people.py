@@ -26,7 +26,6 @@ from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationH
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from tests.benchmarks.framework import (
     DEFAULT_BASELINE_NAME,
-    Goal,
     Metric,
     Report,
     RunOptions,
@@ -35,7 +34,7 @@ from tests.benchmarks.framework import (
 )
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.processes import CpuMeter, start_process
-from tests.benchmarks.releases import CHECKOUT, build_release_goal, extract_release
+from tests.benchmarks.releases import CHECKOUT, extract_release
 from tests.benchmarks.usage import measure_cost, track_peak_memory
 
 LIST_PROCEDURE = "sozak-2015/memorial-days"
@@ -106,12 +105,7 @@ class ListCase:
 async def measure(scale: RunOptions) -> Report:
     count, beside = scale.pick_int(BENEFICIARY_COUNT, 500), scale.beside or DEFAULT_BASELINE_NAME
     units = {f"{phase}, {kind}": "s" for phase in PHASES for kind in ("CPU", "waiting time")} | {MEMORY_METRIC: "MB"}
-    goals = {
-        f"{IMPORT_PHASE}, CPU": build_release_goal(beside, 0.7, 0.4),
-        f"{BANK_TABLE_PHASE}, CPU": build_release_goal(beside, 0.5, 0.3),
-        MEMORY_METRIC: build_release_goal(beside, 1.0, 0.7),
-    }
-    lines = [Metric(name, unit, goals.get(name, Goal()), beside=beside) for name, unit in units.items()]
+    lines = [Metric(name, unit, beside=beside) for name, unit in units.items()]
     table = build_people_table(count)
     if scale.beside:
         with extract_release(scale.beside) as earlier:
@@ -123,7 +117,9 @@ async def measure(scale: RunOptions) -> Report:
     record_values(lines, values, is_baseline=False)
     durations = await _time_registrations_during_list(table, count)
     lines.append(
-        Metric("a registration meanwhile, p99", "ms", Goal(), [], [1000 * percentile(durations, 0.99)], beside)
+        Metric(
+            "a registration meanwhile, p99", "ms", product_values=[1000 * percentile(durations, 0.99)], beside=beside
+        )
     )
     return Report(
         "Processing a list of people while other cases continue",

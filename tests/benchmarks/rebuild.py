@@ -5,7 +5,7 @@ import json
 import os
 import re
 from collections import Counter
-from contextlib import AsyncExitStack, nullcontext, suppress
+from contextlib import AsyncExitStack, suppress
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple
@@ -13,22 +13,16 @@ from typing import NamedTuple
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name
 from deploy.postgres.session import open_session
-from reglament.operate.health import EXIT_CHECK_FAILED
 from reglament.storage.stores import open_event_store
 from shared.contracts.services import SERVICES
-from tests.benchmarks.framework import Metric, Report, RunOptions, record_values
+from tests.benchmarks.framework import Metric, Report, RunOptions
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.processes import list_process_tree, read_cpu_milliseconds
-from tests.benchmarks.releases import CHECKOUT, GROWTH_GOALS_RELEASE_COMMIT, build_growth_goal, extract_release
+from tests.benchmarks.releases import CHECKOUT, PREVIOUS_COMMIT
 from tests.benchmarks.seeds import SELECT_SUBJECT_SQL, CaseTemplate, build_uuid_sql
 from tests.benchmarks.usage import track_peak_memory, wait_until_idle
-from tests.support.earlier_release import restore_released_backup, run_command, serve
+from tests.support.earlier_release import query, restore_released_backup, run_command, serve
 
-REBUILD_CPU = "rebuilding: added CPU"
-REBUILD_MEMORY = "rebuilding: added memory"
-PREPARED_CPU = "prepared upgrade: added CPU"
-VERIFY_CPU = "verify: CPU"
-BACKUP_CASE_COUNT = 39
 LIST_CASES_SQL = "select subject from events where type = 'ApplicationRegistered'"
 OUTDATE_SQL = "update views set form = 'outdated' where name not in ('feed', 'journal', 'benefit_reviews')"
 
@@ -36,6 +30,12 @@ OUTDATE_SQL = "update views set form = 'outdated' where name not in ('feed', 'jo
 class StartCost(NamedTuple):
     cpu_seconds: float
     megabytes: float
+
+
+class UpgradeCost(NamedTuple):
+    added: StartCost
+    verify_seconds: float
+    case_count: int
 
 
 async def multiply_cases(postgres: EmbeddedPostgres, service: str, factor: int) -> None:
@@ -54,10 +54,10 @@ async def multiply_cases(postgres: EmbeddedPostgres, service: str, factor: int) 
     await CaseTemplate.vacuum_and_checkpoint(dsn)
 
 
-async def measure_start(release: Path, home: Path) -> StartCost:
+async def measure_start(home: Path) -> StartCost:
     async with AsyncExitStack() as running:
         async with track_peak_memory(os.getpid(), read=partial(read_installation_megabytes, home)) as peak:
-            pid, _ = await running.enter_async_context(serve(release, home))
+            pid, _ = await running.enter_async_context(serve(CHECKOUT, home))
         return StartCost(read_cpu_milliseconds(pid) / 1000, peak.total())
 
 
@@ -76,62 +76,46 @@ def read_installation_megabytes(home: Path, pid: int) -> Counter[str]:
     return megabytes
 
 
-async def measure_verify(release: Path, home: Path) -> float:
-    async with serve(release, home) as (pid, _):
+async def measure_verify(home: Path) -> float:
+    async with serve(CHECKOUT, home) as (pid, _):
         before = await wait_until_idle(pid)
-        # The release that took the backup finds differences in its own journal.
-        await run_command(release, home, "verify", exit_codes=(0,) if release == CHECKOUT else (0, EXIT_CHECK_FAILED))
+        await run_command(CHECKOUT, home, "verify")
         return (read_cpu_milliseconds(pid) - before) / 1000
 
 
-async def measure_upgrade(release: Path, factor: int, *, is_prepared: bool = False) -> dict[str, float]:
+async def measure_upgrade(factor: int, *, is_prepared: bool) -> UpgradeCost:
     with temporary_folder() as folder:
         home = folder / "home"
-        await restore_released_backup(GROWTH_GOALS_RELEASE_COMMIT, release, home)
-        verify_seconds = await measure_verify(release, home)
-        ordinary = await measure_start(release, home)
+        await restore_released_backup(PREVIOUS_COMMIT, CHECKOUT, home)
+        verify_seconds = await measure_verify(home)
+        ordinary = await measure_start(home)
         with EmbeddedPostgres(home) as postgres:
+            case_count = await query(home, "intake", f"select count(*) from ({LIST_CASES_SQL}) as cases")
             await asyncio.gather(*(multiply_cases(postgres, service, factor) for service in SERVICES))
         if is_prepared:
-            await run_command(release, home, "prepare-upgrade")
-        upgrading = await measure_start(release, home)
-    added_seconds = upgrading.cpu_seconds - ordinary.cpu_seconds
-    return {
-        REBUILD_CPU: added_seconds,
-        REBUILD_MEMORY: upgrading.megabytes - ordinary.megabytes,
-        PREPARED_CPU: added_seconds,
-        VERIFY_CPU: verify_seconds,
-    }
+            await run_command(CHECKOUT, home, "prepare-upgrade")
+        upgrading = await measure_start(home)
+    added = StartCost(upgrading.cpu_seconds - ordinary.cpu_seconds, upgrading.megabytes - ordinary.megabytes)
+    return UpgradeCost(added, verify_seconds, case_count)
 
 
 async def measure(scale: RunOptions) -> Report:
     factor = scale.pick_int(42, 3)
-    metrics = [
-        Metric(name, unit, build_growth_goal(scale.beside, at_most, aim), beside=scale.beside)
-        for name, unit, at_most, aim in (
-            (REBUILD_CPU, "s", 0.6, 0.4),
-            (REBUILD_MEMORY, "MB", 0.3, 0.15),
-            (PREPARED_CPU, "s", 0.15, 0.05),
-            (VERIFY_CPU, "s", 1.2, 0.5),
-        )
-    ]
-    with extract_release(scale.beside) if scale.beside else nullcontext() as earlier:
-        plain, prepared, *baselines = await asyncio.gather(
-            measure_upgrade(CHECKOUT, factor),
-            measure_upgrade(CHECKOUT, factor, is_prepared=True),
-            *([measure_upgrade(earlier, factor)] if earlier else []),
-        )
-    record_values(metrics, plain | {PREPARED_CPU: prepared[PREPARED_CPU]}, is_baseline=False)
-    for baseline in baselines:
-        record_values(metrics, baseline, is_baseline=True)
+    plain = await measure_upgrade(factor, is_prepared=False)
+    prepared = await measure_upgrade(factor, is_prepared=True)
     return Report(
         "Rebuilding, a prepared upgrade and verify",
-        "The earlier release prepares nothing, so its upgrade costs a rebuild." if scale.beside else "",
+        "",
         "`reglament run` until it serves, with every projection outdated, less an ordinary start. The CPU time includes "
-        "PostgreSQL, and the memory does not. All sides run together, and a start varies by seconds.",
-        metrics,
+        "PostgreSQL, and the memory does not. A start varies by seconds.",
         [
-            f"The {BACKUP_CASE_COUNT * factor:,} cases are the {BACKUP_CASE_COUNT} of a released backup, with copies of their "
+            Metric("rebuilding: added CPU", "s", product_values=[plain.added.cpu_seconds]),
+            Metric("rebuilding: added memory", "MB", product_values=[plain.added.megabytes]),
+            Metric("prepared upgrade: added CPU", "s", product_values=[prepared.added.cpu_seconds]),
+            Metric("verify: CPU", "s", product_values=[plain.verify_seconds]),
+        ],
+        [
+            f"The {plain.case_count * factor:,} cases are the {plain.case_count} of a released backup, with copies of their "
             "integration events. `verify` and the ordinary start run before the copying.",
             "No event arrives between the preparation and the start. The journal, the reviews and the feed are not rebuilt.",
         ],

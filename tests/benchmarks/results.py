@@ -11,11 +11,7 @@ PAGE_INTRODUCTION = """# Benchmark results
 and how to run it.
 
 A figure is the median of its rounds, with the lowest and highest value in brackets. Where two sides are compared, their rounds
-alternate, and the ratio is the median of Reglament's figure divided by the other side's. A column named after a commit is an
-earlier release.
-
-"Minimum goal" and "target" apply to the ratio, or to the figure if nothing is compared. A missed goal means that there is
-optimisation left to do. It does not indicate a fault in an installation.
+alternate, and the ratio is the median of Reglament's figure divided by the other side's.
 """
 MACHINE_SECTION_TITLE = "Machine"
 
@@ -52,31 +48,20 @@ def _render_section(report: Report | str) -> tuple[str, str]:
 
 def _render_comparison_table(baseline_name: str, lines: Sequence[Metric]) -> Iterator[str]:
     """Render the metrics that have this baseline, without the columns that are empty in every row."""
-    header = ["measure", baseline_name, "Reglament", "ratio", "minimum goal", "target", "verdict"]
+    header = ["measure", baseline_name, "Reglament", "ratio"]
     rows = [_render_cells(line) for line in lines if line.beside == baseline_name]
-    columns = [column for column in zip(header, *rows, strict=True) if set(column[1:]) - {"–", ""}]
+    columns = [column for column in zip(header, *rows, strict=True) if set(column[1:]) != {"–"}]
     titles, *table_rows = (f"| {' | '.join(cells)} |" for cells in zip(*columns, strict=True))
     yield from (titles, "|---" * len(columns) + "|", *table_rows, "")
 
 
 def _render_cells(line: Metric) -> list[str]:
-    floor = _format_median_and_range(line.baseline_values, line.unit) if line.baseline_values else "–"
-    ratio = f"**{line.value:.2f}** ({min(line.ratios):.2f}–{max(line.ratios):.2f})" if line.baseline_values else "–"
-    return [
-        line.name,
-        floor,
-        _format_median_and_range(line.product_values, line.unit),
-        ratio,
-        *_render_goal_cells(line),
-    ]
-
-
-def _render_goal_cells(line: Metric) -> list[str]:
-    sign = "≤ " if line.goal.lower_is_better else ""
-    goal_texts = [f"{sign}{goal:g}" if goal is not None else "–" for goal in (line.goal.at_least, line.goal.aim)]
-    reached = [line.goal.is_reached(line.value, goal) for goal in (line.goal.at_least, line.goal.aim)]
-    verdict = "target met" if reached[1] else "minimum met" if reached[0] else "missed" if reached[0] is False else ""
-    return [*goal_texts, verdict]
+    product = _format_median_and_range(line.product_values, line.unit)
+    if not line.baseline_values:
+        return [line.name, "–", product, "–"]
+    spread = f" ({min(line.ratios):.2f}–{max(line.ratios):.2f})" if len(line.ratios) > 1 else ""
+    ratio = f"**{median(line.ratios):.2f}**{spread}"
+    return [line.name, _format_median_and_range(line.baseline_values, line.unit), product, ratio]
 
 
 def _format_median_and_range(values: list[float], unit: str) -> str:

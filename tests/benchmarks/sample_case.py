@@ -1,12 +1,10 @@
 """The registration, dates and voters of the sample case that several benchmarks run."""
 
-from collections.abc import Awaitable, Callable
 from datetime import datetime, timedelta
 from itertools import count
 
 from services.intake.cases.application.commands import RegisterApplication
 from shared.identity.number import compute_check_digit
-from shared.kernel.commands.unit_of_work import UnitOfWork
 from tests.benchmarks.town import PROCEDURE
 
 VOTER_HANDLES = ("chair", "deputy", "member-1")
@@ -14,11 +12,7 @@ SHEETS_BY_DOCUMENT = {"application-form": 2, "identity": 1, "business-plan": 20,
 BODIES = 32
 """Number of commissions that share the cases."""
 RECEIVED_AT = datetime.fromisoformat("2019-11-25T10:00:00+06:00")
-CHECKED_AT = datetime.fromisoformat("2019-11-26T15:00:00+06:00")
-TODAY = datetime.fromisoformat("2019-12-10T10:00:00+06:00")
-"""The legal time of the benchmark. All steps are backdated from it, so concurrent cases can share one clock."""
 _NUMBERS = map("{:011d}".format, count(70010130000))
-CommandFunction = Callable[[UnitOfWork], Awaitable[str]]
 
 
 def build_registration(number: str) -> RegisterApplication:

@@ -15,9 +15,6 @@ import asyncpg
 from shared.kernel.store.append_sql import EVENT_COLUMNS
 from shared.kernel.store.event_store import EventRow, EventStore
 
-SELECT_STREAMS_SQL = (
-    f"select tx, position, {EVENT_COLUMNS} from events where stream = any($1::text[]) order by tx, position"
-)
 SELECT_SUBJECT_SQL = f"select tx, position, {EVENT_COLUMNS} from events where subject = $1 order by tx, position"
 CLONE_EVENT_SQL = (
     f"insert into events({EVENT_COLUMNS}) select {{id}}, {{stream}}, $3::int, {{subject}}, $4::text, {{data}}, $5::text, "
@@ -26,17 +23,11 @@ CLONE_EVENT_SQL = (
 LIST_INDEXES_SQL = (
     "select indexname, indexdef from pg_indexes where tablename = 'events' and indexname <> 'events_pkey' order by 1"
 )
-CASE_NUMBER_SQL = "'KRG/2019/' || lpad((900000 + g)::text, 7, '0')"
 
 
 def build_uuid_sql(label: str) -> str:
     """Return an SQL expression for a UUID that differs for each cloned case."""
     return f"md5('{label}:' || g)::uuid"
-
-
-def build_digest_sql(label: str) -> str:
-    """Return an SQL expression for 64 hexadecimal digits that differ for each cloned case."""
-    return f"(md5('{label}:1:' || g) || md5('{label}:2:' || g))"
 
 
 @dataclass(frozen=True)
@@ -103,32 +94,6 @@ class CaseTemplate:
 def derive_clone_id(case: int, label: str) -> str:
     """Return the id that `build_uuid_sql` generates for this clone number."""
     return str(UUID(md5(f"{label}:{case}".encode()).hexdigest()))
-
-
-async def load_registered_template(store: EventStore, application: UUID) -> CaseTemplate:
-    """Return a template of a newly registered case in intake: its application, package and account."""
-    package = await store.pool.fetchval(
-        "select stream from events where type = 'package.taken' and data::jsonb ->> 'application' = $1",
-        str(application),
-    )
-    account = await store.pool.fetchval(
-        "select stream from events where type = 'account.applied' and data::jsonb ->> 'application' = $1",
-        str(application),
-    )
-    streams = [account, package, f"application:{application}", f"intake:{application}"]
-    rows = [
-        row for row in await store.pool.fetch(SELECT_STREAMS_SQL, streams) if row.version == 1 or row.stream == account
-    ]
-    number = next(row for row in rows if row.type == "ApplicationRegistered").data.split('"number":"')[1][:15]
-    return CaseTemplate(
-        rows,
-        {
-            str(application): f"{build_uuid_sql('application')}::text",
-            package.partition(":")[2]: build_digest_sql("package"),
-            account.partition(":")[2]: build_digest_sql("holder"),
-            number: CASE_NUMBER_SQL,
-        },
-    )
 
 
 async def load_public_template(store: EventStore, application: UUID, *types: str, owner: str = "") -> CaseTemplate:

@@ -10,7 +10,6 @@ import signal
 import sys
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
-from datetime import datetime
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -27,12 +26,10 @@ from reglament.service_apps import build_service_apps, import_service
 from reglament.storage import stores
 from reglament.storage.home import InstallationHome
 from services.intake.agencies.feed.subscription import get_agency_feed
-from services.notification.queues.projections import WORK_QUEUE_PROJECTION
 from shared.calendar.clock import SystemClock
 from shared.kernel.node import ServiceNode
 from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
 from shared.telemetry.log import configure_logging
-from tests.benchmarks.town import ManualClock
 
 ServerMain = Callable[..., Awaitable[None]]
 
@@ -61,25 +58,6 @@ async def serve_feed(home: str) -> None:
         )
 
 
-async def run_sweep(home: str, at: str) -> None:
-    """Run only the queue projection and deadline sweep of the notification service, at a fixed legal time."""
-    async with _open_node("notification", EmbeddedPostgres(Path(home))) as node:
-        node.clock, node.projections, node.reactions = (
-            ManualClock(datetime.fromisoformat(at)),
-            (WORK_QUEUE_PROJECTION,),
-            {},
-        )
-        node.loops = {"sweep": node.loops["sweep"]}
-        await node.start()
-        await _announce_and_run(asyncio.Event().wait())
-
-
-async def _announce_and_run(work: Awaitable[object]) -> None:
-    tune_interpreter_after_startup()
-    print(0, flush=True)
-    await work
-
-
 @asynccontextmanager
 async def _open_node(service: str, postgres: EmbeddedPostgres) -> AsyncIterator[ServiceNode]:
     store, vault = (
@@ -99,7 +77,7 @@ async def _serve(app: Any) -> None:
             await server
 
 
-SERVERS_BY_KIND: dict[str, ServerMain] = {"api": serve_api, "feed": serve_feed, "sweeping": run_sweep}
+SERVERS_BY_KIND: dict[str, ServerMain] = {"api": serve_api, "feed": serve_feed}
 
 
 @asynccontextmanager

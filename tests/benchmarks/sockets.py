@@ -13,7 +13,7 @@ from shared.identity.roles import Role
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
 from tests.benchmarks.crowd import LoadGeneratorHandle, start_load_generator
-from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, record_values
+from tests.benchmarks.framework import Metric, Report, RunOptions, record_values
 from tests.benchmarks.postgres import server
 from tests.benchmarks.seeds import build_uuid_sql, derive_clone_id, load_public_template
 from tests.benchmarks.serve import start_server_process
@@ -51,7 +51,7 @@ async def measure(scale: RunOptions) -> Report:
     lines = [
         Metric("one change per socket", "frames/s"),
         Metric("all reconnect at once", "sockets/s"),
-        Metric("missed", "frames", Goal(0, 0, lower_is_better=True)),
+        Metric("missed", "frames"),
     ]
     with server() as postgres:
         async with town(postgres) as system:

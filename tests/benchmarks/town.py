@@ -15,7 +15,6 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.people import DEMO_OFFICIALS
 from reglament.examples.format import ExampleCase
 from reglament.examples.loading import load_example_case
 from reglament.gateway.router import PrefixRouter
@@ -25,7 +24,7 @@ from reglament.storage.home import InstallationHome
 from services.intake.main import publish_editions
 from shared.contracts.topics import READERS, SERVICES
 from shared.identity.roles import AccountRoleGrant, Role
-from shared.identity.tokens import Caller, issue_token
+from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
@@ -100,12 +99,6 @@ class InProcessSystem:
         """Stop all background loops, so that only commands cause work."""
         for node in self.nodes.values():
             await node.stop()
-
-    def make_caller(self, handle: str) -> Caller:
-        """Return a demo official as an authenticated caller."""
-        roles = next(p.roles for p in DEMO_OFFICIALS if p.handle == handle)
-        grants = tuple(AccountRoleGrant(role=role, provider=PROVIDER) for role in roles)
-        return Caller(account=UUID(self.stage.accounts[handle]), grants=grants, language="kk", expires_at=self.hands.at)
 
 
 @asynccontextmanager

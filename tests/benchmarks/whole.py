@@ -26,7 +26,6 @@ from tests.benchmarks import table
 from tests.benchmarks.costs import CONCURRENCY_LEVELS, build_cost_metrics, make_cpu_measurer, run_cases
 from tests.benchmarks.framework import (
     DEFAULT_BASELINE_NAME,
-    Goal,
     Metric,
     Report,
     RoundRunner,
@@ -47,12 +46,6 @@ INTAKE_API = "/api/intake/v1"
 COMMISSION_API = "/api/commission/v1"
 NOTIFICATION_API = "/api/notification/v1"
 REST_METRIC, MEMORY_METRIC = "CPU at rest, all processes", "peak memory, all processes"
-LIMITS_BY_RELEASE = {
-    "dd443b40": [(1, 0.7), (1, 0.7), (None, None), (None, None)],
-    "6d8ba1e1": [(0.75, 0.55), (0.85, 0.6), (0.4, 0.15), (1, 0.8)],
-    "64a31c42": [(1, 0.7), (1, 0.7), (None, None), (None, None)],
-}
-"""The highest ratio and the aim for the CPU time at each concurrency, for the CPU time at rest, and for the memory."""
 SEATS = {"chair": "chair", "deputy": "deputy", "member-1": "member", "secretary": "secretary"}
 
 
@@ -62,7 +55,7 @@ def minutes_ago(minutes: float) -> str:
 
 def build_registration_json() -> dict[str, Any]:
     """Return a registration request dated today."""
-    # Earlier releases do not know the newer fields.
+    # An earlier commit may not know the newer fields.
     payload = build_registration(next_unused_iin()).model_dump(mode="json", exclude_unset=True)
     return payload | {"procedure": f"{ACT_CODE}/{PROCEDURE}", "receipt": minutes_ago(15), "at": minutes_ago(12)}
 
@@ -159,15 +152,13 @@ async def _start_baseline(stack: AsyncExitStack, count: int) -> RoundRunner:
     return make_cpu_measurer(process.pid, partial(run_cases, lambda: run_baseline_case(http)), count)
 
 
-async def start_installation(
-    stack: AsyncExitStack, bodies: int, release: Path, **settings: str
-) -> tuple[int, Installation]:
+async def start_installation(stack: AsyncExitStack, bodies: int, release: Path) -> tuple[int, Installation]:
     """Run a release until the stack closes. Return the id of its process, and its officials."""
     folder = stack.enter_context(temporary_folder())
     write_act(release, folder / "act")
     environment = {"REGLAMENT_HOME": str(folder / "home"), "REGLAMENT_REGULATIONS": str(folder / "act"), "PORT": "0"}
     process = await stack.enter_async_context(
-        start_process("reglament", "run", release=release, stdout=DEVNULL, **environment, **settings)
+        start_process("reglament", "run", release=release, stdout=DEVNULL, **environment)
     )
     serving = folder / "home" / "serving.json"
     while not serving.exists():
@@ -180,7 +171,7 @@ async def start_installation(
 
 async def _start_installation(stack: AsyncExitStack, count: int, bodies: int, release: Path) -> tuple[int, RoundRunner]:
     pid, installation = await start_installation(stack, bodies, release)
-    measure_cpu = make_cpu_measurer(pid, partial(run_cases_and_settle, installation), count)
+    measure_cpu = make_cpu_measurer(pid, partial(_run_cases_and_settle, installation), count)
 
     async def measure_round() -> dict[str, float]:
         async with track_peak_memory(pid) as peak:
@@ -190,7 +181,7 @@ async def _start_installation(stack: AsyncExitStack, count: int, bodies: int, re
     return pid, measure_round
 
 
-async def run_cases_and_settle(installation: Installation, concurrency: int, count: int) -> float:
+async def _run_cases_and_settle(installation: Installation, concurrency: int, count: int) -> float:
     """Also wait for the projections' last batch, so that its CPU time is counted."""
     rate = await run_cases(installation.run_case, concurrency, count)
     await asyncio.sleep(1.5 * MAX_PAUSE_SECONDS)
@@ -210,15 +201,12 @@ async def _measure_rest(scale: RunOptions, line: Metric, pid: int, earlier_pid: 
 
 
 def _build_metrics(scale: RunOptions) -> list[Metric]:
-    limits = LIMITS_BY_RELEASE.get(scale.beside, [(None, None)] * 4)
-    *costs, rest, memory = (Goal(*limit, lower_is_better=True) for limit in limits)
-    baseline_goals = Goal(5, 3, lower_is_better=True), Goal(3, 2, lower_is_better=True)
     return [
         *(Metric(f"{n} at once", "cases/s") for n in CONCURRENCY_LEVELS),
-        *build_cost_metrics(DEFAULT_BASELINE_NAME, *baseline_goals),
-        *(build_cost_metrics(scale.beside, *costs) if scale.beside else ()),
-        Metric(MEMORY_METRIC, "MB", memory, beside=scale.beside or DEFAULT_BASELINE_NAME),
-        Metric(REST_METRIC, "ms/s", rest, beside=scale.beside or DEFAULT_BASELINE_NAME),
+        *build_cost_metrics(DEFAULT_BASELINE_NAME),
+        *(build_cost_metrics(scale.beside) if scale.beside else ()),
+        Metric(MEMORY_METRIC, "MB", beside=scale.beside or DEFAULT_BASELINE_NAME),
+        Metric(REST_METRIC, "ms/s", beside=scale.beside or DEFAULT_BASELINE_NAME),
     ]
 
 

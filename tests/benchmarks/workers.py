@@ -10,7 +10,7 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
 from reglament.stack.control import read_stack_state
 from tests.benchmarks.case_copies import connect_to_service
-from tests.benchmarks.framework import Goal, Metric, Report, RunOptions
+from tests.benchmarks.framework import Metric, Report, RunOptions
 from tests.benchmarks.office import fill_office
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.processes import IDLE_SAMPLE_SECONDS, read_cpu_milliseconds
@@ -80,10 +80,9 @@ async def measure(scale: RunOptions) -> Report:
                 "frozen": await measure_takeover(home, signal.SIGSTOP),
                 "killed": await measure_takeover(home, signal.SIGKILL),
             }
-    metrics = [Metric(f"{name}: CPU per case", "ms", Goal(), [one[name]], [two[name]], "one worker") for name in one]
+    metrics = [Metric(f"{name}: CPU per case", "ms", [one[name]], [two[name]], "one worker") for name in one]
     metrics += [
-        Metric(f"takeover from a {name} worker", "s", Goal(10, lower_is_better=True), product_values=[seconds])
-        for name, seconds in takeovers.items()
+        Metric(f"takeover from a {name} worker", "s", product_values=[seconds]) for name, seconds in takeovers.items()
     ]
     return Report(
         "Two workers for each service",

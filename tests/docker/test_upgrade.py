@@ -2,22 +2,20 @@
 
 import pytest
 
-from tests.benchmarks.releases import extract_release
+from tests.benchmarks.releases import PREVIOUS_COMMIT, extract_release
 from tests.deploy.manual_commands import INSTALL, UPGRADE
 from tests.docker.host import open_docker_host
 from tests.docker.office import FIRST_OPERATOR, install, list_granted_cases, play_case, read_first_operators_name
 
 pytestmark = [pytest.mark.exhaustive, pytest.mark.server, pytest.mark.timeout(2400)]
 
-PREVIOUS_RELEASE = "d9ed6dd4b"
-
 
 async def test_cases_and_accounts_survive_an_upgrade():
     async with open_docker_host() as host:
-        with extract_release(PREVIOUS_RELEASE) as release:
+        with extract_release(PREVIOUS_COMMIT) as release:
             release.chmod(0o755)
             host.environment["PYTHONPATH"] = str(release)
-            host.check_out(PREVIOUS_RELEASE, umask="022")  # That release's containers cannot read a stricter clone.
+            host.check_out(PREVIOUS_COMMIT, umask="022")  # That release's containers cannot read a stricter clone.
             casework = await install(host, release, [line for line in INSTALL if "maintenance" not in line])
             earlier = await play_case(host, casework)
         del host.environment["PYTHONPATH"]

@@ -43,7 +43,7 @@ async def test_two_pay_runs_after_an_upgrade_leave_no_difference(command, is_pre
         write_act(old, folder)
         async with run_office(old, folder) as office:
             treasury = await add_agency(office.operator, "cases", "money", "pay", procedures=[PROCEDURE])
-            await office.open_year(month=1)
+            await office.open_year()
             await office.import_benefits(folder, COUNT)
             await office.settle()
             await pay_months(office, treasury, home, [1])
