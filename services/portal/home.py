@@ -85,7 +85,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
     return visit.render_page(
         "work.html",
         part=part,
-        counts={name: work.count(one) for name, one in QUEUE_TABS.items()},
+        counts={name: work.count(one) if work.is_complete else None for name, one in QUEUE_TABS.items()},
         groups=sorted(groups, key=lambda group: _get_group_sort_key(group, visit.api.now)),
         escalated_groups=_group_tasks_by_step(row for row in rows if _is_escalated_to_user(visit, row)),
         grounds=work.queue["grounds"] if work.queue else {},

@@ -180,8 +180,9 @@ def identify_caller(request: Request, caller: Caller) -> CallerIdentity:
     return CallerIdentity(caller, request.app.state.secret)
 
 
-async def log_data_access(request: Request, caller: Caller, subjects: Iterable[UUID | str]) -> None:
+async def log_data_access(
+    request: Request, caller: Caller, subjects: Iterable[UUID | str], resource: str | None = None
+) -> None:
     """Record in the access log that an official read data about these applications or accounts."""
-    await access_log.record_personal_data_access(
-        get_service_node(request).store.pool, caller.account, subjects, request.scope["route"].path, caller.grants
-    )
+    pool, route = get_service_node(request).store.pool, request.scope["route"].path
+    await access_log.record_personal_data_access(pool, caller.account, subjects, route, caller.grants, resource)

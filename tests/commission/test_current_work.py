@@ -62,6 +62,8 @@ async def test_pay_list_is_work_until_it_is_downloaded_or_a_treasury_fetches_lis
     assert await draw(4) == [("pay-list-to-send", 1)]
     await office.get_ok(EXECUTOR, f"{district.payments_path}/pay-lists/1")
     assert await draw(5) == [("pay-list-to-send", 2)]
+    await office.get_ok(EXECUTOR, f"{district.payments_path}/pay-lists/1")
+    assert await list_work(office, EXECUTOR, "pay_list") == [("pay-list-to-send", 2)]
     await Treasury(office, (f"{district.code}-{district.act}/help",)).read(name_pay_list(district, 2))
     assert await draw(6) == []
 

@@ -25,6 +25,7 @@ KERNEL_MIGRATIONS = [
     "kernel/0011_documents_by_time.sql",
     "kernel/0012_prepared_read_models.sql",
     "kernel/0013_snapshots.sql",
+    "kernel/0014_resources_in_openings.sql",
 ]
 
 

@@ -89,3 +89,4 @@ async def test_page_says_that_nothing_waits_only_if_every_service_has_answered(s
     page, _ = await open_work(current_work(NO_STEPS) | {f"/api/{service}/v1/current-work": 503})
     text = page.read()
     assert (NOTHING_TO_DO in text, "may be incomplete" in text) == (service is None, service is not None)
+    assert read_text(page.find(".toolbar [aria-current]")).split() == ["All", *([] if service else ["0"])]

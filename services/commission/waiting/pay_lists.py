@@ -18,8 +18,9 @@ from unnest($1::int[], $2::text[], $3::text[]) list(number, stream, path), later
   from events where stream = list.stream and version = 1 offset 0
 ) issued
 where not exists(select from openings
-  where subject = issued.application and route = $4 and openings.at >= issued.at and coalesce(roles && $5::text[], true))"""
-"""The log names a download's cases and not its list, so a list is known by its first case. The rest is not parsed."""
+  where subject = issued.application and route = $4 and openings.at >= issued.at and coalesce(roles && $5::text[], true)
+    and coalesce(resource = list.stream, true))"""
+"""The log is indexed by case, so a list is looked up by its first one. Entries of earlier releases name no resource."""
 
 
 async def list_pay_lists_to_send(work: UnitOfWork, provider: str) -> list[PayListSummary]:

@@ -14,8 +14,9 @@ from shared.kernel.postgres.pool import DbPool
 from shared.kernel.store.read_scope import DataAccess, get_read_scope, open_read_scope
 
 INSERT_ACCESS_LOG_ENTRIES_SQL = (
-    "insert into openings(account, subject, route, roles) select account, unnest(subjects), route, roles"
-    " from json_to_recordset($1::text::json) as entry(account uuid, subjects text[], route text, roles text[])"
+    "insert into openings(account, subject, route, roles, resource) select account, unnest(subjects), route, roles, resource"
+    " from json_to_recordset($1::text::json)"
+    " as entry(account uuid, subjects text[], route text, roles text[], resource text)"
 )
 INSERT_AGENCY_ACCESS_LOG_ENTRIES_SQL = (
     "insert into openings(at, account, subject, route, agency, people)"
@@ -88,14 +89,20 @@ class Disclosure(NamedTuple):
 
 
 async def record_personal_data_access(
-    pool: DbPool, account: UUID, subjects: Iterable[UUID | str], route: str, grants: Iterable[AccountRoleGrant] = ()
+    pool: DbPool,
+    account: UUID,
+    subjects: Iterable[UUID | str],
+    route: str,
+    grants: Iterable[AccountRoleGrant] = (),
+    resource: str | None = None,
 ) -> None:
     """Write to the access log that an account reads data about these subjects (applications or accounts).
 
     Call this before the data is returned. `grants` are the reader's roles, from which the citizen learns who read.
+    `resource` names what was read, if the route and the subjects do not tell.
     """
     roles = [f"{g.role}@{g.provider}" if g.provider else g.role.value for g in grants if g.role is not Role.APPLICANT]
-    access = DataAccess(account, [str(subject) for subject in subjects], route, roles)
+    access = DataAccess(account, [str(subject) for subject in subjects], route, roles, resource)
     if scope := get_read_scope():
         scope.accesses.append(access)
     else:

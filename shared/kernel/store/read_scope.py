@@ -25,6 +25,7 @@ class DataAccess:
     subjects: list[str]
     route: str
     roles: list[str]
+    resource: str | None
 
 
 @dataclass(slots=True)

@@ -53,7 +53,7 @@ async def download_pay_list(
     pay_list = await work.load_aggregate(
         IssuedPayList, IssuedPayList.create_id((await load_payer(work, provider)).code, number)
     )
-    await log_data_access(request, caller, {line.application for line in pay_list.lines})
+    await log_data_access(request, caller, {line.application for line in pay_list.lines}, resource=pay_list.id)
     source = PayListOrderLineSource(work, pay_list)
     warnings: dict[int, ReasonNotToPay | None] = {}
     async for numbers in iter_releasing_chunks(work, range(1, len(pay_list.lines) + 1)):

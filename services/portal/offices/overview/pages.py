@@ -144,7 +144,7 @@ async def _count_users_own_tasks(visit: PortalRequestContext) -> OwnWork | None:
     if not visit.has_work_queue:
         return None
     work = await fetch_current_work(visit)
-    if (queue := work.queue) is None:
+    if (queue := work.queue) is None or not work.is_complete:
         return {"tasks": None, "late": 0, "escalated": 0, "today": 0}
     own = queue["own"]
     escalated = work.count_escalated_beside_queue()
