@@ -96,10 +96,8 @@ def derive_clone_id(case: int, label: str) -> str:
     return str(UUID(md5(f"{label}:{case}".encode()).hexdigest()))
 
 
-async def load_public_template(store: EventStore, application: UUID, *types: str, owner: str = "") -> CaseTemplate:
-    """Return a template of a case's integration events in this store, optionally filtered by type and owning
-    service.
-    """
+async def load_public_template(store: EventStore, application: UUID, *types: str) -> CaseTemplate:
+    """Return a template of a case's integration events in this store, optionally only those of these types."""
     rows = await store.pool.fetch(SELECT_SUBJECT_SQL, str(application))
-    rows = [r for r in rows if (not types or r.type in types) and r.source_service.startswith(owner)]
+    rows = [row for row in rows if not types or row.type in types]
     return CaseTemplate(rows, {str(application): f"{build_uuid_sql('application')}::text"})
