@@ -41,10 +41,11 @@ RESULTS_FILE = Path(__file__).parent / "RESULTS.md"
 def main() -> int:
     arguments = _parse_arguments()
     configure_logging(level=50)
-    machine_info, reports = describe_machine(), list[Report | str]()
+    reports = list[Report | str]()
     is_saved = not arguments.quick and arguments.beside in ("", PREVIOUS_VERSION)
     for name in arguments.only:
         reports.append(_run_benchmark(name, RunOptions(arguments.quick, arguments.beside)))
+        machine_info = describe_machine()  # The benchmark may have fetched Kafka.
         if is_saved and isinstance(reports[-1], Report):
             reports[-1].when += f"; {machine_info['processor']}"  # The other sections may be from another machine.
             RESULTS_FILE.write_text(render_results_page(machine_info, reports[-1:], RESULTS_FILE.read_text()))

@@ -10,8 +10,8 @@ PAGE_INTRODUCTION = """# Benchmark results
 `make bench` generates this page. The [performance page](../../docs/development/performance.md) says what each benchmark answers
 and how to run it.
 
-A figure is the median of its rounds, with the lowest and highest value in brackets. Where two sides are compared, their rounds
-alternate, and the ratio is the median of Reglament's figure divided by the other side's.
+A figure is the median of its rounds, with the lowest and highest value in brackets. Where two sides are compared, they run in
+turns or together, and the ratio is the median of Reglament's figure divided by the other side's.
 """
 MACHINE_SECTION_TITLE = "Machine"
 

@@ -30,6 +30,7 @@ from tests.benchmarks.framework import (
     Report,
     RoundRunner,
     RunOptions,
+    record_values,
     run_alternating_rounds,
 )
 from tests.benchmarks.postgres import temporary_folder
@@ -188,6 +189,16 @@ async def _run_cases_and_settle(installation: Installation, concurrency: int, co
     return rate
 
 
+async def _compare_releases(scale: RunOptions, lines: list[Metric], earlier: RoundRunner, subject: RoundRunner) -> None:
+    """Run both at the same time. A shared machine's speed drifts more between two rounds than two releases differ."""
+    compared = [line for line in lines if line.beside == scale.beside]
+    await asyncio.gather(earlier(), subject())
+    for _ in range(scale.rounds):
+        earlier_values, values = await asyncio.gather(earlier(), subject())
+        record_values(compared, earlier_values, is_baseline=True)
+        record_values(compared, values, is_baseline=False)
+
+
 async def _measure_rest(scale: RunOptions, line: Metric, pid: int, earlier_pid: int | None) -> None:
     """Measure both releases at the same time, once their polling has slowed down."""
     series = {pid: line.product_values} | ({earlier_pid: line.baseline_values} if earlier_pid else {})
@@ -215,13 +226,15 @@ async def measure(scale: RunOptions) -> Report:
     async with AsyncExitStack() as stack:
         floor = await _start_baseline(stack, count)
         pid, subject = await _start_installation(stack, count, bodies, CHECKOUT)
-        earlier_pid, others = None, dict[str, RoundRunner]()
+        earlier_pid = None
         if scale.beside:
-            earlier = stack.enter_context(extract_release(scale.beside))
-            earlier_pid, others[scale.beside] = await _start_installation(stack, count, bodies, earlier)
-        for warm in (floor, subject, *others.values()):
+            release = stack.enter_context(extract_release(scale.beside))
+            earlier_pid, earlier = await _start_installation(stack, count, bodies, release)
+            await _compare_releases(scale, lines, earlier, subject)
+        for warm in (floor, subject):
             await warm()
-        await run_alternating_rounds(scale.rounds, lines, floor, subject, **others)
+        baseline_lines = [line for line in lines if line.beside == DEFAULT_BASELINE_NAME]
+        await run_alternating_rounds(scale.rounds, baseline_lines, floor, subject)
         await _measure_rest(scale, lines[-1], pid, earlier_pid)
     return Report(
         "A whole case over HTTP",
@@ -234,5 +247,6 @@ async def measure(scale: RunOptions) -> Report:
         [
             "Each side has its own PostgreSQL, whose CPU time is included. The client's CPU time is not.",
             "Memory is each round's highest proportional set size, sampled four times a second.",
+            *(["The two releases are compared in rounds of their own, at the same time."] if scale.beside else []),
         ],
     )
