@@ -25,6 +25,7 @@ from tests.benchmarks.office_pages import OFFICE_PAGES, OPERATOR, OfficePage, li
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.processes import CpuMeter, start_process
 from tests.benchmarks.releases import CHECKOUT
+from tests.benchmarks.usage import wait_until_idle
 
 REGISTER_API = "/api/intake/v1/register"
 DEMONSTRATION_API = "/api/demonstration/v1"
@@ -113,9 +114,10 @@ async def create_filled_home(folder: Path, case_count: int, release: Path = CHEC
     home = InstallationHome.open(folder, demonstration=True)
     home.mark_sample_case_played()
     async with AsyncExitStack() as stack:
-        _, url = await start_demonstration(stack, home, release)
+        pid, url = await start_demonstration(stack, home, release)
         http = await stack.enter_async_context(httpx.AsyncClient(base_url=url, timeout=600))
         await fill_office(Client(http, home.issue_operator_token()), case_count)
+        await wait_until_idle(pid)  # The read models may be behind.
 
 
 async def open_office(stack: AsyncExitStack, folder: Path) -> RunningOffice:

@@ -2,12 +2,14 @@
 
 import asyncio
 from dataclasses import replace
+from unittest.mock import Mock
 
 import pytest
 
 from shared.kernel.commands import chunks
 from shared.kernel.projections.rebuild import ensure_read_model_built
 from shared.kernel.projections.runner import run_projections
+from shared.kernel.runtime import priority
 from shared.kernel.store.event_store import HAS_EVENTS_BEHIND_OPEN_TRANSACTION_SQL
 from shared.kernel.subscriptions.reactions import EventHandlerRunner
 from tests.kernel.loan_projection import LOANS, build_projector, has_renewals, read_renewals
@@ -64,6 +66,19 @@ async def test_single_commands_overtake_only_bulk_work_and_reactions_keep_their_
         await eventually(lambda: is_caught_up(store, reactor.name))
         assert await has_renewals(store, dict.fromkeys(everything, 0) | {"single": 1})
     assert reacted == everything
+
+
+@pytest.mark.parametrize("is_bulk", [True, False])
+async def test_many_single_commands_do_not_give_way_as_one_bulk_command_does(store, vault, monkeypatch, is_bulk):
+    pacer = Mock(must_pause=Mock(return_value=False))
+    await ensure_read_model_built(projector := build_projector(store, vault))
+    for titles in [LIST] if is_bulk else [[title] for title in LIST]:
+        await send_command(store, vault, f"{LIST.index(titles[0]):032}", open_loan, *titles)
+    await eventually(lambda: is_last_commit_visible(store))
+    monkeypatch.setattr(priority, "_pacer", pacer)
+    async with run_in_background(run_projections([projector])):
+        await eventually(lambda: is_caught_up(store, "loans"))
+    assert pacer.must_pause.called == is_bulk
 
 
 async def test_rows_that_are_ahead_take_no_shortcut(store, vault, monkeypatch):

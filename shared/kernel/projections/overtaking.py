@@ -6,7 +6,7 @@ Why: docs/decisions/0051-let-people-go-before-bulk-work.md
 """
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from pydantic_core import from_json
@@ -32,25 +32,29 @@ class Lookahead:
     subjects_ahead: dict[str | None, EventStorePosition] = field(default_factory=dict)
     _read_to: EventStorePosition = START_POSITION
 
-    async def find_overtaking_events(self, handled: SubscriptionBatch) -> list[EventRow]:
-        """Return nothing unless the batch that was just handled held bulk work."""
+    async def find_overtaking_events(self, handled: SubscriptionBatch, bulk: set[str]) -> list[EventRow]:
+        """Return nothing unless the batch that was just handled held the `bulk` commands' events."""
         self.subjects_ahead = {subject: last for subject, last in self.subjects_ahead.items() if last > handled.last}
-        if len(handled.rows) < MIN_BULK_ITEMS or not (bulk := self._find_bulk_commands(handled.rows)):
+        if not bulk:
             return []
         after = max(self._read_to, handled.last)
         ahead, _, _ = await self.store.poll_events(after, self.event_filter, MAX_EVENTS_READ_AHEAD)
         self._read_to = ahead[-1].global_position if ahead else after
-        left_in_line = {"", *bulk, *self._find_bulk_commands(ahead)}
+        left_in_line = {"", *bulk, *find_bulk_commands(ahead)}
         single = [row for row in ahead if _get_correlation_id(row) not in left_in_line]
         overtaking = single[-MAX_OVERTAKING_EVENTS:]
         self.subjects_ahead |= {row.subject: row.global_position for row in overtaking}
         return overtaking
 
-    def _find_bulk_commands(self, rows: Iterable[EventRow]) -> set[str]:
-        subjects_by_command = defaultdict[str, set[str]](set)
-        for row in rows:
-            subjects_by_command[_get_correlation_id(row)].add(row.subject or row.stream)
-        return {command for command, subjects in subjects_by_command.items() if len(subjects) >= MIN_BULK_ITEMS}
+
+def find_bulk_commands(rows: Sequence[EventRow]) -> set[str]:
+    """Return the correlation ids of the commands that changed many cases."""
+    if len(rows) < MIN_BULK_ITEMS:
+        return set()
+    subjects_by_command = defaultdict[str, set[str]](set)
+    for row in rows:
+        subjects_by_command[_get_correlation_id(row)].add(row.subject or row.stream)
+    return {command for command, subjects in subjects_by_command.items() if len(subjects) >= MIN_BULK_ITEMS}
 
 
 def _get_correlation_id(row: EventRow) -> str:

@@ -17,7 +17,7 @@ from shared.contracts.intake import ApplicantErased
 from shared.kernel.commands import cache as cache_module
 from shared.kernel.commands.chunks import split_into_chunks
 from shared.kernel.projections.fold import JsonRows
-from shared.kernel.projections.overtaking import Lookahead
+from shared.kernel.projections.overtaking import Lookahead, find_bulk_commands
 from shared.kernel.projections.projection import (
     INSERT_ROWS_SQL,
     ProjectionInput,
@@ -27,6 +27,7 @@ from shared.kernel.projections.projection import (
 from shared.kernel.projections.rebuild import ensure_read_model_built
 from shared.kernel.projections.shortcut import Shortcuts, SteadyEventFinder, take_shortcuts
 from shared.kernel.runtime import failpoints
+from shared.kernel.runtime.priority import work_without_pauses
 from shared.kernel.store.event_store import PERSON_ERASED_NOTIFY_PAYLOAD, EventRow, EventStore
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.batch_parts import split_batch
@@ -129,9 +130,13 @@ class _BatchProcessor:
     lookahead: Lookahead
 
     async def process_batch(self, batch: SubscriptionBatch) -> None:
+        """Only bulk commands' events give way. People wait for the others, however many there are."""
         for part in split_batch(batch, self._find_subject_to_load):
-            await self._process_part(part)
-            await self._fold_overtaking_events(part)
+            bulk = find_bulk_commands(part.rows)
+            with nullcontext() if bulk else work_without_pauses():
+                await self._process_part(part)
+            with work_without_pauses():
+                await self._fold_overtaking_events(part, bulk)
 
     def _find_subject_to_load(self, row: EventRow) -> str | None:
         if self.reactor and self.reactor.reacts_to(row):
@@ -174,10 +179,10 @@ class _BatchProcessor:
             store.pending_notifications.add(PERSON_ERASED_NOTIFY_PAYLOAD)
             store.notify_commit(has_new_events=False)
 
-    async def _fold_overtaking_events(self, handled: SubscriptionBatch) -> None:
+    async def _fold_overtaking_events(self, handled: SubscriptionBatch, bulk: set[str]) -> None:
         """The checkpoints stay where they are."""
         projectors = self._select_projectors(handled)
-        rows = await self.lookahead.find_overtaking_events(handled) if projectors else []
+        rows = await self.lookahead.find_overtaking_events(handled, bulk) if projectors else []
         if changes := await _compute_read_model_changes(projectors, rows, [], {}) if rows else []:
             names = [projector.projection.name for projector in projectors]
             await _commit_read_model_changes(

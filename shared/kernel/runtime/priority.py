@@ -62,7 +62,7 @@ def set_patience(seconds: float) -> None:
 
 @contextmanager
 def work_without_pauses() -> Iterator[None]:
-    """For bulk work that everybody waits for."""
+    """For work on many cases that people wait for."""
     token = _current_request.set(_Request(time.monotonic(), patience_seconds=0))
     try:
         yield
