@@ -59,15 +59,6 @@ class ExampleOfficeActionSender(ActionSender):
             async with self._abandon_cases_if_command_rejected(index):
                 await self._calls.methods_by_action_kind[action.kind](action)
 
-    async def _fetch_case_data_after_last_command(self, case: PlannedCase, service: str, route: str = "") -> Any:
-        """Fetch data about a sample case from a service's API.
-
-        The request waits until that service has received the events of the last command sent for the case.
-        """
-        token, clerk = self._tokens_by_case.get(case.index), self.office.find_official_username(Role.CHANCELLERY)
-        path = f"/api/{service}/v1/applications/{self._get_application_id(case)}{route}"
-        return await (await self.logins.get_official_client(clerk)).get(path, **({"after": token} if token else {}))
-
     async def _send_command_with_scanned_document(self, action: Action, request: StepRequest) -> None:
         """Upload the scan of an applicant's objection or complaint as the clerk, and send the command that records it.
 

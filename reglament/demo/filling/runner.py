@@ -188,3 +188,5 @@ async def _send_actions_of_one_day(sender: ActionSender, actions: Sequence[Actio
     for result in await asyncio.gather(*tasks, return_exceptions=True):
         if result is not None:
             raise result
+    for action in actions:
+        await sender.wait_for_effects_of_bulk_action(action)

@@ -18,6 +18,7 @@ from reglament.demo.seed_data import ensure_commission_or_council_exists
 from reglament.demo.step_requests import COMMISSION_PATH, INTAKE_PATH, StepRequest
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
+from shared.kernel.runtime.priority import MIN_BULK_ITEMS
 from shared.procedure.format import Procedure
 from shared.telemetry.log import log
 
@@ -126,6 +127,22 @@ class ActionSender:
         elif (cases := tuple(c for c in action.cases if c.index not in self.abandoned)) or not action.cases:
             async with self._abandon_cases_if_command_rejected(*(case.index for case in cases)):
                 await self.methods_by_action_kind[action.kind](replace(action, cases=cases))
+
+    async def wait_for_effects_of_bulk_action(self, action: Action) -> None:
+        """A large sitting's events give way to requests, so the read models would fall ever further behind the filling."""
+        cases = [case for case in action.cases if case.index not in self.abandoned]
+        if len(cases) >= MIN_BULK_ITEMS:
+            async with self._abandon_cases_if_command_rejected(cases[-1].index):
+                await self._fetch_case_data_after_last_command(cases[-1], "notification")
+
+    async def _fetch_case_data_after_last_command(self, case: PlannedCase, service: str, route: str = "") -> Any:
+        """Fetch data about a sample case from a service's API.
+
+        The request waits until that service has received the events of the last command sent for the case.
+        """
+        token, clerk = self._tokens_by_case.get(case.index), self.office.find_official_username(Role.CHANCELLERY)
+        path = f"/api/{service}/v1/applications/{self._get_application_id(case)}{route}"
+        return await (await self.logins.get_official_client(clerk)).get(path, **({"after": token} if token else {}))
 
     @asynccontextmanager
     async def _abandon_cases_if_command_rejected(self, *indexes: int) -> AsyncIterator[None]:
