@@ -30,10 +30,10 @@ class PaymentFields:
 
 
 def build_payment_fields_for_applicant(case: Case) -> PaymentFields:
-    paid = case.get_latest_event(PaymentMade)
+    paid, paid_on = case.get_latest_event(PaymentMade), find_confirmed_date_of_last_payment(case)
     return PaymentFields(
         payment=describe_payment_details(case),
-        paid_on=find_confirmed_date_of_last_payment(case),
+        paid_on=date.fromisoformat(paid_on) if paid_on else None,
         paid_to=describe_payment_destination(paid.to if paid else None),
         held=find_payment_hold_reason(case),
     )
