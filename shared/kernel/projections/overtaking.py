@@ -33,7 +33,10 @@ class Lookahead:
     _read_to: EventStorePosition = START_POSITION
 
     async def find_overtaking_events(self, handled: SubscriptionBatch, bulk: set[str]) -> list[EventRow]:
-        """Return nothing unless the batch that was just handled held the `bulk` commands' events."""
+        """Return the single commands' events that wait after the batch `handled`.
+
+        `bulk` names the bulk commands of that batch. Without one, the queue is not held up, and nothing overtakes.
+        """
         self.subjects_ahead = {subject: last for subject, last in self.subjects_ahead.items() if last > handled.last}
         if not bulk:
             return []

@@ -10,7 +10,11 @@ from itertools import islice
 from uuid import UUID, uuid4
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
-from services.commission.benefits.confirmation.handlers import is_confirmation_required, run_or_queue
+from services.commission.benefits.confirmation.handlers import (
+    close_duplicate_confirmation_requests,
+    is_confirmation_required,
+    queue_for_confirmation,
+)
 from services.commission.benefits.confirmation.refusals import DepartureNotConfirmed, RaiseNotConfirmed
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
@@ -72,13 +76,11 @@ async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, 
         raise NobodyCanBePaid(people=held) if held else NoPaymentDue
     proposal = Proposal(provider=provider, kind="pay-list", target="pay-list", pinned_versions=versions)
     request = ConfirmationRequest(uuid4(), proposal, None, None, acting.account, work.now)
-    number = str(draft.number) if has_lines else ""
-
-    async def issue(_: UnitOfWork) -> None:
-        nonlocal number
-        number = await finish_pay_list(draft, acting)
-
-    await run_or_queue(work, issue, request, is_checked=True)
+    if must_wait:
+        await queue_for_confirmation(work, request)
+        return str(draft.number) if has_lines else ""
+    number = await finish_pay_list(draft, acting)
+    await close_duplicate_confirmation_requests(work, request)
     return number
 
 
