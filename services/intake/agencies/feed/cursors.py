@@ -1,8 +1,8 @@
 """Encode and decode the cursors with which agencies page through their event feed.
 
-A cursor identifies the last stored event that a page covered: it is the event's id XOR the event's position. After a
-backup is restored, a lost event may be stored again at another position. Its old cursor is then refused, because
-continuing from that event could skip others that now come before it.
+A cursor identifies the last stored event that a page covered: it is the event's id XOR its transaction and position. A
+restore resets the transactions, which can reorder events, and a lost event may be stored again at another position. Old
+cursors are then refused, because continuing from one could skip events that now come before it.
 """
 
 from uuid import UUID
@@ -12,6 +12,9 @@ from shared.kernel.store.event_store import START_POSITION, EventStore, EventSto
 
 START_CURSOR = UUID(int=0)
 EVENT_POSITION_BIT_MASK = 2**64 - 1
+TRANSACTION_BIT_SHIFT = 32
+RESTORED_TRANSACTION = 3
+"""The transaction id that a restore gives to all events."""
 SELECT_EVENT_ID_SQL = "select id from events where tx = $1 and position = $2"
 SELECT_EVENTS_IN_ID_RANGE_SQL = "select id, tx, position from events where id between $1 and $2"
 
@@ -19,7 +22,7 @@ SELECT_EVENTS_IN_ID_RANGE_SQL = "select id, tx, position from events where id be
 async def encode_feed_cursor(store: EventStore, place: EventStorePosition) -> str:
     if place == START_POSITION:
         return str(START_CURSOR)
-    return str(UUID(int=(await store.pool.fetchval(SELECT_EVENT_ID_SQL, *place)).int ^ place.position))
+    return str(UUID(int=(await store.pool.fetchval(SELECT_EVENT_ID_SQL, *place)).int ^ _pack(place)))
 
 
 async def decode_feed_cursor(store: EventStore, cursor: str) -> EventStorePosition:
@@ -32,6 +35,12 @@ async def decode_feed_cursor(store: EventStore, cursor: str) -> EventStorePositi
         return START_POSITION
     bounds = UUID(int=number & ~EVENT_POSITION_BIT_MASK), UUID(int=number | EVENT_POSITION_BIT_MASK)
     for row in await store.pool.fetch(SELECT_EVENTS_IN_ID_RANGE_SQL, *bounds):
-        if row.id.int ^ row.position == number:
+        # Cursors of 1.2.0 and earlier lack the transaction, so they cannot show that they are newer than a restore.
+        is_released_form = row.id.int ^ row.position == number and row.tx != RESTORED_TRANSACTION
+        if is_released_form or row.id.int ^ _pack(row.global_position) == number:
             return row.global_position
     raise UnknownFeedCursor
+
+
+def _pack(place: EventStorePosition) -> int:
+    return (place.tx << TRANSACTION_BIT_SHIFT ^ place.position) & EVENT_POSITION_BIT_MASK

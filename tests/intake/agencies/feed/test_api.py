@@ -6,14 +6,20 @@ from uuid import UUID, uuid4
 import pytest
 from pydantic_core import from_json
 
+from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.session import open_session
 from reglament.client.client import Answered
+from reglament.storage.moved_stores import RESET_TRANSACTION_IDS_SQL
+from services.intake.agencies.feed.cursors import decode_feed_cursor, encode_feed_cursor
+from services.intake.agencies.feed.refusals import UnknownFeedCursor
 from shared.contracts.disclosures import ErasurePassedOn
 from shared.contracts.payment_orders import PayListDrawn
 from shared.contracts.questions import QuestionAsked
-from shared.kernel.store.event_store import NewEventRow
+from shared.kernel.store.event_store import START_POSITION, NewEventRow
 from tests.intake.agencies.feed.reading import KARAGANDA, SOZAK, FeedInstallation, list_names, read_to_the_end
 from tests.intake.agencies.feed.recorded import GRANT, HARDSHIP
 from tests.support.agencies import AGENCIES_API
+from tests.support.stores import ScratchDatabase
 from tests.support.waiting import run_in_background
 
 EVENTS = f"{AGENCIES_API}/events"
@@ -124,6 +130,22 @@ async def test_small_pages_give_the_same_events_and_an_unknown_cursor_is_gone(in
         with pytest.raises(Answered) as refusal:
             await agency.get(EVENTS, after=unknown)
         assert (refusal.value.status, refusal.value.problem["code"]) == (410, "unknown-feed-cursor")
+
+
+async def test_cursors_of_both_forms_hold_until_a_restore(intake: FeedInstallation, postgres: EmbeddedPostgres) -> None:
+    await intake.receive(intake.recorded.cases[GRANT])
+    store = intake.store
+    (*_, last) = await store.read_events_after_position(START_POSITION)
+    cursors = [await encode_feed_cursor(store, last.global_position), str(UUID(int=last.id.int ^ last.position))]
+    assert [await decode_feed_cursor(store, cursor) for cursor in cursors] == [last.global_position] * 2
+
+    async with open_session(ScratchDatabase(postgres, store.dsn.split("//")[1].split("@")[0]).owner_dsn) as owner:
+        await owner.execute(RESET_TRANSACTION_IDS_SQL)
+    for cursor in cursors:
+        with pytest.raises(UnknownFeedCursor):
+            await decode_feed_cursor(store, cursor)
+    restored = await store.get_head_position()
+    assert await decode_feed_cursor(store, await encode_feed_cursor(store, restored)) == restored
 
 
 async def test_sum_is_not_stored_plainly_and_goes_with_its_key(intake: FeedInstallation) -> None:
