@@ -10,6 +10,7 @@ cash: {kk: Қолма-қол ақшамен, ru: Наличными, en: In cash
 bic: {kk: БСК, ru: БИК, en: BIC}
 kbe: {kk: БеК, ru: КБе, en: KBe}
 warning: {kk: Ескерту, ru: Предупреждение, en: Warning}
+sum-not-to-pay: {kk: "Төленбейтін сома, теңге", ru: "Не к оплате, тенге", en: "Not to pay, tenge"}
 stopped: {kk: "ТӨЛЕМЕҢІЗ: төлем тоқтатылған не азайтылған", ru: "НЕ ПЛАТИТЬ: выплата прекращена или уменьшена", en: "DO NOT PAY: the payment is stopped or reduced"}
 sent-back: {kk: "ТӨЛЕМЕҢІЗ: қайтарылғаны жазылған", ru: "НЕ ПЛАТИТЬ: записан возврат", en: "DO NOT PAY: its return is recorded"}
 account-replaced: {kk: "ТӨЛЕМЕҢІЗ: шот ауыстырылған", ru: "НЕ ПЛАТИТЬ: счёт заменён", en: "DO NOT PAY: the account was replaced"}
@@ -26,8 +27,8 @@ count: {kk: Төлем саны, ru: Платежей, en: Payments}
 no-account: {kk: Шоты көрсетілмеген, ru: Счёт не указан, en: No account given}
 erased: {kk: Дербес деректері жойылған, ru: Персональные данные удалены, en: Personal data erased}
 total: {kk: Барлығы, ru: Итого, en: Total}
-on-first-sheet: {kk: "Оның ішінде бірінші парақта, қолма-қол ақшасыз", ru: "Из них на первом листе, без наличных", en: "Of these, on the first sheet, without cash"}
-not-to-pay: {kk: "Оның ішінде «ТӨЛЕМЕҢІЗ» белгісі барлары", ru: "Из них с отметкой «НЕ ПЛАТИТЬ»", en: "Of these, marked “DO NOT PAY”"}
+on-first-sheet: {kk: "Оның ішінде бірінші парақ бойынша төленетіні", ru: "Из них к оплате по первому листу", en: "Of these, to pay from the first sheet"}
+not-to-pay: {kk: "«ТӨЛЕМЕҢІЗ» белгісі барлары", ru: "С отметкой «НЕ ПЛАТИТЬ»", en: "Marked “DO NOT PAY”"}
 knp-title: {kk: Төлем мақсатының коды (ТМК), ru: Код назначения платежа (КНП), en: Code of the payment's purpose (KNP)}
 kbe-title: {kk: "Жеке тұлғаның бенефициар коды (БеК)", ru: "Код бенефициара (КБе) для физических лиц", en: "Beneficiary's code (KBe) of private persons"}
 assumed: {kk: "Болжам, тексеріңіз", ru: "Допущение, проверьте", en: "Assumed; check it"}

@@ -31,7 +31,7 @@ async def test_first_sheet_holds_only_payments_and_the_second_adds_them_up() -> 
     payments, summary, _ = await render_table(
         first, [], [make_line("", cash=True), make_line(""), make_line("", "", "")]
     )
-    assert list(payments.values)[1:] == [
+    assert [row[:9] for row in payments.values][1:] == [
         (1, IIN, "Әлия", HALYK, 100.1, None, "HSBKKZKX", "19", None),
         (2, BIN, "Әлия", HALYK, 0.2, None, "HSBKKZKX", None, None),
         (3, IIN, "Әлия", UNKNOWN, 100.1, None, "Unknown bank", "19", None),
@@ -55,17 +55,23 @@ async def test_cash_has_its_own_sheet(cash_apart: bool, first_sheet: list[int]) 
     assert [cell.value for cell in payments["A"][1:]] == first_sheet
     assert [row[:5] for row in cash.values][1:] == [
         (1, IIN, "Әлия", "=Абай, 1", 100.1),
-        (3, IIN, "Әлия", "=Абай, 1", 100.1),
-        (None, None, "Total", None, 200.2),
-        (None, None, "Of these, marked “DO NOT PAY”", None, 100.1),
+        (3, IIN, "Әлия", "=Абай, 1", None),
+        (None, None, "Total", None, 100.1),
     ]
-    assert (cash["D2"].data_type, cash["G3"].value[:10]) == ("s", "DO NOT PAY")
-    assert (("Of these, on the first sheet, without cash", 1, 100.1) in summary.values) == cash_apart
+    assert (cash["D2"].data_type, cash["G3"].value[:10], cash["H3"].value) == ("s", "DO NOT PAY", 100.1)
+    assert ("Of these, to pay from the first sheet", *((1, 100.1) if cash_apart else (2, 200.2))) in summary.values
 
 
-async def test_totals_state_the_rows_that_must_not_be_paid() -> None:
-    _, summary = await render_table([make_line(HALYK), make_line(HALYK, "0.20")._replace(warning="stopped")])
-    assert list(summary.values)[2:4] == [("Total", 2, 100.3), ("Of these, marked “DO NOT PAY”", 1, 0.2)]
+async def test_sum_that_must_not_be_paid_is_out_of_the_column_of_sums_and_of_its_banks_total() -> None:
+    payments, summary = await render_table([make_line(HALYK), make_line(HALYK, "0.20")._replace(warning="stopped")])
+    assert [(row[4], row[9]) for row in payments.values][1:] == [(100.1, None), (None, 0.2)]
+    bank, *totals = list(summary.values)[1:5]
+    assert bank[1:] == (1, 100.1)
+    assert totals == [
+        ("Marked “DO NOT PAY”", 1, 0.2),
+        ("Total", 2, 100.3),
+        ("Of these, to pay from the first sheet", 1, 100.1),
+    ]
 
 
 async def test_operator_adds_a_bank_and_confirms_a_code(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -2,6 +2,8 @@
 
 The first sheet holds only payments, because programs that import it treat every row as a payment. The totals and the
 payment codes are on the second sheet. A third lists the payments in cash, if there are any, with room for signatures.
+
+A payment that must not be made has its sum in a column of its own, so that a program that ignores the warning cannot pay it.
 """
 
 from collections import Counter, defaultdict
@@ -45,15 +47,16 @@ COLUMN_WIDTHS = {
     "bic": 22,
     "kbe": 7,
     "warning": 54,
+    "sum-not-to-pay": 26,
 }
 CASH_COLUMN_WIDTHS = {
     **{column: COLUMN_WIDTHS[column] for column in ("position", "number", "name", "address", "sum")},
     "signature": 28,
-    "warning": COLUMN_WIDTHS["warning"],
+    **{column: COLUMN_WIDTHS[column] for column in ("warning", "sum-not-to-pay")},
 }
 CASH_ROW_HEIGHT_POINTS = 26
 TOTALS_SHEET_COLUMN_WIDTHS = (70, 16, 22)
-PAYEE_GROUPS_WITHOUT_KNOWN_BANK = ("unknown-bank", "cash", "no-account", "erased")
+PAYEE_GROUPS_WITHOUT_KNOWN_BANK = ("unknown-bank", "cash", "no-account", "erased", "not-to-pay")
 ReasonNotToPay = Literal["stopped", "sent-back", "account-replaced"]
 SheetRow = tuple[StreamedCellValue, ...]
 CashApart = Annotated[
@@ -116,10 +119,9 @@ class _BankWorkbookBuilder:
 
     def __init__(self, language: Language, cash_apart: bool) -> None:
         self._language, self._directory, self._last_position = language, load_bank_directory(), 0
-        self._cash_apart, self._warned_cash_sum = cash_apart, Decimal(0)
+        self._cash_apart = cash_apart
         self._counts = Counter[str]()
         self._sums = defaultdict[str, Decimal](Decimal)
-        self._warned_sums: list[Decimal] = []
         self._banks_by_bic: dict[str, Bank] = {}
         self.book = new_workbook()
         payments = self._create_payment_sheet("title", COLUMN_WIDTHS)
@@ -154,16 +156,15 @@ class _BankWorkbookBuilder:
         for line in lines:
             row, is_cash = self._add_payment(line), line.cash and bool(line.number)
             if is_cash:
-                position, number, name, _, amount, address, *_, warning = row
-                cash_rows.append((position, number, name, address, amount, "", warning))
-                self._warned_cash_sum += Decimal(line.sum or 0) if warning else 0
+                position, number, name, _, amount, address, *_, warning, unpaid = row
+                cash_rows.append((position, number, name, address, amount, "", warning, unpaid))
             if not (is_cash and self._cash_apart):
                 rows.append(row)
         return rows, cash_rows
 
     def list_cash_total_rows(self) -> list[SheetRow]:
-        totals = {"total": self._sums["cash"], "not-to-pay": self._warned_cash_sum}
-        return [("", "", self._translate_label(label), "", total, "", "") for label, total in totals.items() if total]
+        total = self._sums["cash"]
+        return [("", "", self._translate_label("total"), "", total, "", "", "")] if total else []
 
     def _add_payment(self, line: BankSpreadsheetRow) -> SheetRow:
         """Add a payment to the totals per bank, and return the cells of its row in the spreadsheet."""
@@ -181,14 +182,14 @@ class _BankWorkbookBuilder:
             group, bic = "unknown-bank", self._translate_label("unknown-bank")
         if bic and not is_bin(line.number):  # An organisation's code depends on its sector.
             kbe = self._directory.kbe.code
-        amount = Decimal(line.sum or 0)
+        amount, group = Decimal(line.sum or 0), "not-to-pay" if line.warning else group
         self._last_position += 1
         self._counts[group] += 1
         self._sums[group] += amount
+        payee = self._last_position, line.number, line.name, account
         if line.warning:
-            self._warned_sums.append(amount)
-        warning = self._translate_label(line.warning) if line.warning else ""
-        return self._last_position, line.number, line.name, account, amount or "", line.address, bic, kbe, warning
+            return *payee, "", line.address, bic, kbe, self._translate_label(line.warning), amount or ""
+        return *payee, amount or "", line.address, bic, kbe, "", ""
 
     def write_totals_per_bank_sheet(self) -> None:
         sheet, totals = self._summary, list(self._iter_totals_per_bank())
@@ -207,16 +208,17 @@ class _BankWorkbookBuilder:
 
     def _iter_totals_per_bank(self) -> Iterator[tuple[str, int, Decimal]]:
         for bic, bank in sorted(self._banks_by_bic.items()):
-            yield f"{bic}, {bank.name}", self._counts[bic], self._sums[bic]
+            if self._counts[bic]:
+                yield f"{bic}, {bank.name}", self._counts[bic], self._sums[bic]
         for group in PAYEE_GROUPS_WITHOUT_KNOWN_BANK:
             if self._counts[group]:
                 yield self._translate_label(group), self._counts[group], self._sums[group]
         yield self._translate_label("total"), self._last_position, sum(self._sums.values(), Decimal(0))
-        if self._cash_apart and self._counts["cash"]:
-            count, total = self._last_position - self._counts["cash"], sum(self._sums.values(), -self._sums["cash"])
+        left_out = ("not-to-pay", "cash") if self._cash_apart else ("not-to-pay",)
+        if any(self._counts[group] for group in left_out):
+            paid = [group for group in self._counts if group not in left_out]
+            count, total = sum(self._counts[one] for one in paid), sum((self._sums[one] for one in paid), Decimal(0))
             yield self._translate_label("on-first-sheet"), count, total
-        if self._warned_sums:
-            yield self._translate_label("not-to-pay"), len(self._warned_sums), sum(self._warned_sums, Decimal(0))
 
     def _build_payment_code_row(self, title: str, code: BeneficiaryCode | PaymentPurposeCode) -> list[str]:
         return [self._translate_label(title), code.code, *([self._translate_label("assumed")] if code.assumed else [])]
