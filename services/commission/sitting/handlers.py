@@ -42,7 +42,7 @@ from services.commission.sitting.hearings.rules import (
     require_refusal_hearings_completed,
 )
 from services.commission.sitting.model.domain import Sitting
-from services.commission.sitting.proposal import set_proposed_benefit_or_sum_on_item
+from services.commission.sitting.proposal import find_period_of_proposal, set_proposed_benefit_or_sum_on_item
 from shared.case.loading import load_case
 from shared.case.people.imported_household import require_income_of_whole_family
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS, answer_withdrawal_requests
@@ -179,7 +179,10 @@ async def close_vote(
         sitting, conflicts, acting.caller.language
     )  # a conflict can arise after the roll call
     latest_conclusion = get_latest_expert_conclusion_digest(case)
-    sitting.close_vote(application, reasons, at, command.silent, latest_conclusion, command.conclusion, command.ground)
+    period = await find_period_of_proposal(work, sitting, case)
+    sitting.close_vote(
+        application, reasons, at, command.silent, latest_conclusion, command.conclusion, command.ground, period
+    )
     await require_benefit_proposed_for_granted_items(work, sitting, [application])
     case.require_case_not_ended()
     case.validate_step_completion_time(at, work.now, case.get_current_step("decide").code)

@@ -7,13 +7,16 @@ from services.commission.benefits.entitlement.calculation import validate_benefi
 from services.commission.benefits.entitlement.eligibility import require_benefit_applies
 from services.commission.benefits.entitlement.handlers import require_benefit_not_below_earlier_grant
 from services.commission.benefits.entitlement.refusals import AnswersMissing
+from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.benefits.grant_budget.refusals import SumAboveRequest, SumNotDecidedHere
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.tenge import calculate_proposed_benefit
 from shared.case.case import Case
+from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.held_grant import require_sum_not_below_cancelled_grant
 from shared.case.money.sum_ceiling import require_sum_within_ceiling_of_case
 from shared.case.refusals import NoSuchStep
+from shared.contracts.commission import VotedPeriod
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.calculation import CALCULATION_FAILURES
 
@@ -54,3 +57,19 @@ async def set_proposed_benefit_or_sum_on_item(
     await require_sum_within_ceiling_of_case(work, case, proposed, "/sum")
     why_lower = sitting.as_personal_data(case.application, reason) if reason and proposed < requested else None
     sitting.propose_sum(case.application, f"{proposed:.2f}", why_lower)
+
+
+async def find_period_of_proposal(work: UnitOfWork, sitting: Sitting, case: Case) -> VotedPeriod | None:
+    """Return the period of a proposed benefit with equal recurring payments.
+
+    The vote stores it, because another grant can take or free months before the official decides.
+    """
+    proposed = sitting.get_agenda_item(case.application).proposed
+    if proposed is None or case.procedure.people:
+        return None
+    definition = get_benefit_definition(case.procedure, proposed)
+    if definition.every and not definition.has_schedule:
+        with suppress(*CALCULATION_OBSTACLES):
+            benefit = await calculate_proposed_benefit(work, case, proposed, sitting.to_local_date(sitting.starts_at))
+            return VotedPeriod(first=benefit.first, payments=benefit.payments)
+    return None

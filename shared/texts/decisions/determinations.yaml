@@ -14,7 +14,7 @@ commands:
         format: money
       difference_confirmed:
         title: {kk: "Сома комиссия дауыс берген сомадан өзгеше екенін растаймын", ru: "Подтверждаю сумму, хотя комиссия голосовала за другую", en: "I confirm the sum, although the commission voted for another"}
-        hint: {kk: "Сома шешім қабылданған күнгі АЕК бойынша есептеледі", ru: "Сумма считается по МРП на день решения", en: "The sum uses the MCI of the day of the decision"}
+        hint: {kk: "Сома шешім қабылданған күнгі АЕК бойынша, басқа шешіммен тағайындалған айларсыз есептеледі", ru: "Сумма считается по МРП на день решения, без месяцев, назначенных другим решением", en: "The sum uses the MCI of the day of the decision, and leaves out the months of another grant"}
       replies: {title: {kk: "Қарсылықтарға жауаптар (сома есептен аз болса)", ru: "Ответы на возражения (если сумма меньше расчётной)", en: "Answers to the objections (if the sum is below the calculation)"}}
   grant-instead:
     evidence: [merits, current-calculation]

@@ -29,8 +29,8 @@ from tests.support.law_today import local_time
 
 
 @pytest.fixture
-async def region(office: CommissionDriver) -> Region:
-    """A region whose head grants a monthly benefit, once a year, on the commission's advice."""
+async def region(office: CommissionDriver, request: pytest.FixtureRequest) -> Region:
+    """A region whose head grants a monthly benefit, once a year, on the commission's advice. False lifts that limit."""
     edition = json.loads(load_test_edition().text)
     edition["act"]["code"] = f"act-{uuid4().hex[:8]}"
     procedure = edition["procedure"]
@@ -48,6 +48,9 @@ async def region(office: CommissionDriver) -> Region:
     ]
     monthly = {"code": "monthly", "mci": "4", "every": "month", "title": procedure["title"], "assumed": True}
     procedure["gives"] = {"what": [monthly], "once_a_year": {"assumed": True}}
+    if not getattr(request, "param", True):
+        del procedure["gives"]["once_a_year"]
+    procedure["gives"]["stops"] = [{"code": "moved-away", "title": procedure["title"], "assumed": True}]
     return await open_region(office, edition)
 
 
@@ -96,6 +99,20 @@ async def test_new_year_changes_only_the_index_and_the_head_confirms_that(region
     assert await get_voted_sum(office, application) == "20200.00"
     assert await office.post_refused(HEAD, grant, total="21208", difference_confirmed=False) == "sum-differs-from-vote"
     await office.post_ok(HEAD, grant, total="21208", difference_confirmed=True)
+    assert await get_voted_sum(office, application) == "20200.00"
+
+
+@pytest.mark.parametrize("region", [False], indirect=True)
+async def test_months_that_another_grant_takes_after_the_vote_need_confirmation(region: Region) -> None:
+    """The other grant is stopped from December, so it keeps November and leaves one month: 10,100 tenge."""
+    office, application = region.office, await vote_for_benefit(region)
+    other = await vote_for_benefit(region, "2019-11-26", "2019-12-05")
+    await office.post_ok(HEAD, f"/determinations/{other}/grant")
+    await office.post_ok(EXECUTOR, f"/entitlements/{other}/stop", ground="moved-away", since="2019-12-02")
+    command, grant = await get_grant_command(office, application), f"/determinations/{application}/grant"
+    assert [line["value"] for line in command["says"] if line["format"] == "money"] == ["10100.00", "20200.00"]
+    assert await office.post_refused(HEAD, grant, difference_confirmed=False) == "sum-differs-from-vote"
+    await office.post_ok(HEAD, grant, total="10100", difference_confirmed=True)
     assert await get_voted_sum(office, application) == "20200.00"
 
 

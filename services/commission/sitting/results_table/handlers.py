@@ -28,7 +28,7 @@ from services.commission.sitting.model.refusals import (
     SittingDidNotTakePlace,
 )
 from services.commission.sitting.model.voting import MemberVoteChoice
-from services.commission.sitting.proposal import set_proposed_benefit_or_sum_on_item
+from services.commission.sitting.proposal import find_period_of_proposal, set_proposed_benefit_or_sum_on_item
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.people.imported_household import require_income_of_whole_family
@@ -155,7 +155,7 @@ class _SittingResultsRecorder:
         with _attach_errors_to_request_field("/what" if case.procedure.gives else "/sum"):
             await self._record_proposed_benefit_or_sum(row, case)
         with _attach_errors_to_request_field("/votes"):
-            self._record_votes_and_close(row, case)
+            await self._record_votes_and_close(row, case)
         with _attach_errors_to_request_field("/what"):
             await require_benefit_proposed_for_granted_items(self.work, self.sitting, [row.application])
         self._require_reasons_unless_unanimous(row)
@@ -190,7 +190,7 @@ class _SittingResultsRecorder:
             what = row.what or (earlier.what if earlier else None)
             await set_proposed_benefit_or_sum_on_item(self.work, self.sitting, case, what, row.count, row.sum)
 
-    def _record_votes_and_close(self, row: AgendaItemResult, case: Case) -> None:
+    async def _record_votes_and_close(self, row: AgendaItemResult, case: Case) -> None:
         """Record the votes in a row of results, and close the vote. A member who has lost their seat counts as not voting."""
         item = self.sitting.get_agenda_item(row.application)
         waiting = [member for member in self.sitting.list_voters(item) if member not in item.votes]
@@ -205,8 +205,9 @@ class _SittingResultsRecorder:
             row.application, row.reasons or self._get_standard_protocol_phrase("unanimous")
         )
         latest_conclusion = get_latest_expert_conclusion_digest(case)
+        period = await find_period_of_proposal(self.work, self.sitting, case)
         self.sitting.close_vote(
-            row.application, reasons, self.at, unseated, latest_conclusion, row.conclusion, row.ground
+            row.application, reasons, self.at, unseated, latest_conclusion, row.conclusion, row.ground, period
         )
 
     def _require_reasons_unless_unanimous(self, row: AgendaItemResult) -> None:
