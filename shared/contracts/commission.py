@@ -125,19 +125,13 @@ class Giving(Proposed):
     schedule: tuple[CalculatedPayment, ...] | None = Field(default=None, exclude_if=lambda schedule: schedule is None)
 
 
-class VotedPeriod(Contract):
-    """The month of the first payment and the number of payments that a commission voted for."""
-
-    first: date
-    payments: int
-
-
 class ApplicationDecided(CaseFact, SensitiveModel):
     """The commission or council closed its vote on this application.
 
     `step.outcome` is `granted` or `refused`. `gives` is the benefit that the members found necessary. `sum` is
     the sum granted in tenge, if the procedure has no benefits. Earlier releases always granted the sum requested.
-    `period` is present if the benefit has equal recurring payments, except in the votes of earlier releases.
+    `calculated` has a recurring benefit's payments as the members saw them, unless they were unknown or an earlier release
+    stored the vote.
 
     In a competition nobody votes, so `tally` counts only the recused. `points` is then the application's result,
     rounded to two decimals, and `place` its place in the ranking of the call with the code `call`.
@@ -149,7 +143,7 @@ class ApplicationDecided(CaseFact, SensitiveModel):
     reasons: Personal
     ground: Annotated[str | None, Sensitive(None)] = None
     gives: Annotated[Proposed | None, Sensitive(None)] = None
-    period: Annotated[VotedPeriod | None, Sensitive(None)] = None
+    calculated: Annotated[Giving | None, Sensitive(None)] = None
     sum: Annotated[str | None, Sensitive(None)] = None
     call: str | None = None
     points: str | None = None

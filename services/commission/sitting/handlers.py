@@ -42,7 +42,7 @@ from services.commission.sitting.hearings.rules import (
     require_refusal_hearings_completed,
 )
 from services.commission.sitting.model.domain import Sitting
-from services.commission.sitting.proposal import find_period_of_proposal, set_proposed_benefit_or_sum_on_item
+from services.commission.sitting.proposal import calculate_recurring_proposal, set_proposed_benefit_or_sum_on_item
 from shared.case.loading import load_case
 from shared.case.people.imported_household import require_income_of_whole_family
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS, answer_withdrawal_requests
@@ -179,9 +179,9 @@ async def close_vote(
         sitting, conflicts, acting.caller.language
     )  # a conflict can arise after the roll call
     latest_conclusion = get_latest_expert_conclusion_digest(case)
-    period = await find_period_of_proposal(work, sitting, case)
+    calculated = await calculate_recurring_proposal(work, sitting, case)
     sitting.close_vote(
-        application, reasons, at, command.silent, latest_conclusion, command.conclusion, command.ground, period
+        application, reasons, at, command.silent, latest_conclusion, command.conclusion, command.ground, calculated
     )
     await require_benefit_proposed_for_granted_items(work, sitting, [application])
     case.require_case_not_ended()

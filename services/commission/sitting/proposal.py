@@ -16,7 +16,7 @@ from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.held_grant import require_sum_not_below_cancelled_grant
 from shared.case.money.sum_ceiling import require_sum_within_ceiling_of_case
 from shared.case.refusals import NoSuchStep
-from shared.contracts.commission import VotedPeriod
+from shared.contracts.commission import Giving
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.calculation import CALCULATION_FAILURES
 
@@ -59,17 +59,13 @@ async def set_proposed_benefit_or_sum_on_item(
     sitting.propose_sum(case.application, f"{proposed:.2f}", why_lower)
 
 
-async def find_period_of_proposal(work: UnitOfWork, sitting: Sitting, case: Case) -> VotedPeriod | None:
-    """Return the period of a proposed benefit with equal recurring payments.
+async def calculate_recurring_proposal(work: UnitOfWork, sitting: Sitting, case: Case) -> Giving | None:
+    """Return the payments of the proposed benefit, if it recurs and they are known.
 
-    The vote stores it, because another grant can take or free months before the official decides.
+    The vote stores them, because another grant can take or free months before the official decides.
     """
     proposed = sitting.get_agenda_item(case.application).proposed
-    if proposed is None or case.procedure.people:
-        return None
-    definition = get_benefit_definition(case.procedure, proposed)
-    if definition.every and not definition.has_schedule:
+    if proposed and not case.procedure.people and get_benefit_definition(case.procedure, proposed).every:
         with suppress(*CALCULATION_OBSTACLES):
-            benefit = await calculate_proposed_benefit(work, case, proposed, sitting.to_local_date(sitting.starts_at))
-            return VotedPeriod(first=benefit.first, payments=benefit.payments)
+            return await calculate_proposed_benefit(work, case, proposed, sitting.to_local_date(sitting.starts_at))
     return None

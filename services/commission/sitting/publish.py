@@ -207,7 +207,7 @@ def _build_application_decided_event(
         points=item.standing.score.rounded if item.standing else None,
         place=item.standing.place if item.standing else None,
         gives=item.proposed if count.outcome == "granted" else None,
-        period=event.period if count.outcome == "granted" else None,
+        calculated=event.calculated if count.outcome == "granted" else None,
         sum=item.sum or case.requested_amount or None if awards_sum else None,
     )
 

@@ -46,8 +46,7 @@ async def calculate_total_granted_for_item(work: UnitOfWork, case: Case, item: A
         return item.sum or case.requested_amount if case.procedure.awards_sum else None
     if not gives.get_benefit(item.proposed.what).valid:
         with suppress(*CALCULATION_OBSTACLES):
-            benefit = await calculate_proposed_benefit(work, case, item.proposed, day)
-            return f"{Decimal(benefit.sum) * item.period.payments:.2f}" if item.period else benefit.total
+            return (await calculate_proposed_benefit(work, case, item.proposed, day)).total
     return None
 
 

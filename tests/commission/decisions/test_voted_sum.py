@@ -30,7 +30,10 @@ from tests.support.law_today import local_time
 
 @pytest.fixture
 async def region(office: CommissionDriver, request: pytest.FixtureRequest) -> Region:
-    """A region whose head grants a monthly benefit, once a year, on the commission's advice. False lifts that limit."""
+    """A region whose head grants a monthly benefit, once a year, on the commission's advice.
+
+    A parameter changes the benefit, which is then not limited to once a year.
+    """
     edition = json.loads(load_test_edition().text)
     edition["act"]["code"] = f"act-{uuid4().hex[:8]}"
     procedure = edition["procedure"]
@@ -48,8 +51,8 @@ async def region(office: CommissionDriver, request: pytest.FixtureRequest) -> Re
     ]
     monthly = {"code": "monthly", "mci": "4", "every": "month", "title": procedure["title"], "assumed": True}
     procedure["gives"] = {"what": [monthly], "once_a_year": {"assumed": True}}
-    if not getattr(request, "param", True):
-        del procedure["gives"]["once_a_year"]
+    if hasattr(request, "param"):
+        procedure["gives"] = {"what": [monthly | request.param]}
     procedure["gives"]["stops"] = [{"code": "moved-away", "title": procedure["title"], "assumed": True}]
     return await open_region(office, edition)
 
@@ -102,7 +105,7 @@ async def test_new_year_changes_only_the_index_and_the_head_confirms_that(region
     assert await get_voted_sum(office, application) == "20200.00"
 
 
-@pytest.mark.parametrize("region", [False], indirect=True)
+@pytest.mark.parametrize("region", [{}, {"indexed": True}], indirect=True)
 async def test_months_that_another_grant_takes_after_the_vote_need_confirmation(region: Region) -> None:
     """The other grant is stopped from December, so it keeps November and leaves one month: 10,100 tenge."""
     office, application = region.office, await vote_for_benefit(region)

@@ -19,7 +19,7 @@ from shared.case.money.figures import (
     collect_reference_amounts,
     collect_reference_amounts_known_at_vote,
 )
-from shared.contracts.commission import Giving, Proposed, VotedPeriod
+from shared.contracts.commission import Giving, Proposed
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.amounts import UnitDoesNotFit
 from shared.procedure.benefits import (
@@ -89,12 +89,13 @@ def find_missed_application_deadline(case: Case, gives: BenefitRules, proposal: 
 async def calculate_benefit_as_voted(work: UnitOfWork, case: Case, benefit: Giving) -> Giving | None:
     """Return the case's benefit with the sums that its commission voted for.
 
-    Return None if no commission fixed a sum, or if the MCI of the sitting's day is unknown. An earlier release's vote
-    stored no period, so it has that of `benefit`, within the year of the vote.
+    A vote stores a recurring benefit. Any other, and that of an earlier release's vote, is recalculated with the months
+    of `benefit`, within the vote's year. Return None if no commission fixed a sum, or if the MCI of its day is unknown.
     """
+    if (vote := case.standing_vote) and vote.calculated:
+        return vote.calculated
     gives, day = case.procedure.gives, find_day_of_vote(case)
-    period = case.standing_vote.period if case.standing_vote else None
-    if gives is None or day is None or case.procedure.people or benefit.schedule or not (period or benefit.payments):
+    if gives is None or day is None or case.procedure.people or benefit.schedule or not benefit.payments:
         return None
     if case.registered.held and benefit.figure is None:  # No index can have changed it, and it may be the old sum.
         return None
@@ -103,9 +104,9 @@ async def calculate_benefit_as_voted(work: UnitOfWork, case: Case, benefit: Givi
         voted = calculate_benefit(gives, benefit, benefit.first, day, entered=entered)
     except ReferenceAmountNotSet:
         return None
-    period = period or VotedPeriod(first=benefit.first, payments=min(voted.payments, benefit.payments))
-    sums = {"sum": voted.sum, "total": f"{Decimal(voted.sum) * period.payments:.2f}"}
-    return benefit.model_copy(update={"figure": voted.figure, "source": voted.source, **sums, **dict(period)})
+    payments = min(voted.payments, benefit.payments)
+    sums = {"sum": voted.sum, "payments": payments, "total": f"{Decimal(voted.sum) * payments:.2f}"}
+    return benefit.model_copy(update={"figure": voted.figure, "source": voted.source, **sums})
 
 
 async def _load_amounts_known_at_vote(work: UnitOfWork, case: Case, day: date) -> OperatorEnteredReferenceAmounts:

@@ -69,6 +69,8 @@ async def _find_benefit_with_calculated_sums(
     work: UnitOfWork, case: Case, gives: BenefitRules, proposed: Proposed
 ) -> Giving | None:
     """Return the benefit with the sums that were voted for, or None if the MCI of the sitting's day is unknown."""
+    if (vote := case.standing_vote) and vote.calculated:
+        return vote.calculated
     determined = case.get_latest_event(ApplicationDetermined)
     has_schedule = gives.get_benefit(proposed.what).has_schedule
     if determined and determined.gives and not has_schedule:

@@ -151,12 +151,13 @@ async def _require_sum_as_expected(
 ) -> None:
     """Raise SumDiffersFromVote, or BenefitAmountChanged if the total differs from the one shown to the official.
 
-    The official was shown today's total, so a command that states its own time (`at`) can rightly have another.
+    The official was shown today's total, so a command that states its own time (`at`) can rightly have another. A
+    sum that the official states is meant to differ from the vote.
     """
     total = gives.total if gives else case.standing_vote and case.standing_vote.sum
     if total and command.at is None and command.total not in (None, Decimal(total)):
         raise BenefitAmountChanged(total=total)
-    if gives and command.difference_confirmed is False:
+    if gives and command.difference_confirmed is False and not command.departure_sum:
         voted = await calculate_benefit_as_voted(work, case, gives)
         if voted and voted.total != gives.total:
             raise SumDiffersFromVote(voted=voted.total, total=gives.total)

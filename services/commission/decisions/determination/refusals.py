@@ -29,7 +29,7 @@ class BenefitAmountChanged(Refused, code="sum-changed"):
 
 
 class SumDiffersFromVote(Refused):
-    """The benefit's `total` differs from the sum that the commission `voted` for, usually because the MCI has changed.
+    """The benefit's `total` differs from the sum that the commission `voted` for, as when the MCI or the months changed.
 
     Send `difference_confirmed: true` to grant it.
     """

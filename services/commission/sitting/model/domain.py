@@ -225,7 +225,7 @@ class Sitting(SittingScoring):
                 non_voters = tuple((silent or {}).get(application, ()))
                 item_ground = ground or item.ground if count.outcome == "refused" else None
                 self._record_agenda_item_decided(
-                    application, count, item_reasons, non_voters, at, item.conclusion, item_ground, item.period
+                    application, count, item_reasons, non_voters, at, item.conclusion, item_ground, item.calculated
                 )
 
     # -- state

@@ -31,7 +31,7 @@ from services.commission.sitting.model.refusals import (
 )
 from services.commission.sitting.model.state import AgendaItem, RollCall
 from services.commission.sitting.model.voting import MemberVoteChoice, VoteCountResult, count_votes, has_quorum
-from shared.contracts.commission import Proposed, VotedPeriod
+from shared.contracts.commission import Giving, Proposed
 from shared.contracts.personal import Personal
 from shared.contracts.sensitive import Sensitive, SensitiveModel, SensitiveText
 from shared.kernel.commands.aggregate import Aggregate
@@ -92,8 +92,8 @@ class SittingMeeting(SittingAgenda):
         """The vote on an agenda item was closed and counted.
 
         `silent` lists present members who did not vote; they count as abstaining. `conclusion` is the digest of the
-        expert conclusion that the members saw. `ground` is the legal ground of a refusal. `period` is that of the
-        proposed benefit. It is kept whatever the outcome, because a corrected vote may still grant it.
+        expert conclusion that the members saw. `ground` is the legal ground of a refusal. `calculated` has the
+        proposed benefit's payments, whatever the outcome, because a corrected vote may still grant them.
         """
 
         application: UUID
@@ -103,7 +103,7 @@ class SittingMeeting(SittingAgenda):
         at: datetime
         conclusion: str | None = None
         ground: Annotated[str | None, Sensitive(None)] = None
-        period: Annotated[VotedPeriod | None, Sensitive(None)] = None
+        calculated: Annotated[Giving | None, Sensitive(None)] = None
 
     # -- rules
 
@@ -184,7 +184,7 @@ class SittingMeeting(SittingAgenda):
         latest_conclusion: str | None = None,
         conclusion: str | None = None,
         ground: str | None = None,
-        period: VotedPeriod | None = None,
+        calculated: Giving | None = None,
     ) -> None:
         """Count the votes on an agenda item and record the decision. The `ground` is kept only for a refusal.
 
@@ -210,7 +210,9 @@ class SittingMeeting(SittingAgenda):
         votes = {**item.votes, **dict.fromkeys(non_voters, MemberVoteChoice.ABSTAIN)}
         count = self._count_votes(item, votes, self.roll_call.present)
         ground = ground if count.outcome == "refused" else None
-        self._record_agenda_item_decided(application, count, reasons, non_voters, at, item.conclusion, ground, period)
+        self._record_agenda_item_decided(
+            application, count, reasons, non_voters, at, item.conclusion, ground, calculated
+        )
 
     # -- reading
 
@@ -369,11 +371,11 @@ class SittingMeeting(SittingAgenda):
         at: datetime,
         conclusion: str | None,
         ground: str | None = None,
-        period: VotedPeriod | None = None,
+        calculated: Giving | None = None,
     ) -> None:
         item = self.items[application]
         item.vote_count, item.reasons, item.decided_at, item.conclusion = count, reasons, at, conclusion
-        item.ground, item.period = ground, period
+        item.ground, item.calculated = ground, calculated
         item.votes.update(dict.fromkeys(silent, MemberVoteChoice.ABSTAIN))
 
 

@@ -11,7 +11,7 @@ from pydantic import BaseModel, ConfigDict
 
 from services.commission.body.domain import DecidingBodyMembership
 from services.commission.sitting.model.voting import MemberVoteChoice, VoteCountResult
-from shared.contracts.commission import Proposed, VotedPeriod
+from shared.contracts.commission import Giving, Proposed
 from shared.contracts.personal import Personal
 
 AgendaRemovalReason = Literal["cancelled", "postponed", "no-quorum", "taken-off", "moved", "withdrawn"]
@@ -102,7 +102,7 @@ class AgendaItem:
 
     - `proposed`: the benefit being voted on, if the procedure grants benefits.
     - `sum`: otherwise, the proposed sum in tenge. If it is None, the vote is on the sum requested.
-    - `period`: the payments of the proposed benefit when the vote was last closed.
+    - `calculated`: the proposed benefit's payments when the vote was last closed.
     - `conclusion`: the digest of the expert conclusion when the item was put on the agenda, updated when it is
       discussed.
     - `revote_reason`: why the vote was last reopened.
@@ -122,7 +122,7 @@ class AgendaItem:
     recused: dict[UUID, Personal] = field(default_factory=dict)
     note: Personal | None = None
     proposed: Proposed | None = None
-    period: VotedPeriod | None = None
+    calculated: Giving | None = None
     sum: str | None = None
     discussed_at: datetime | None = None
     votes: dict[UUID, MemberVoteChoice] = field(default_factory=dict)

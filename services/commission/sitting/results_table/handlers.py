@@ -28,7 +28,7 @@ from services.commission.sitting.model.refusals import (
     SittingDidNotTakePlace,
 )
 from services.commission.sitting.model.voting import MemberVoteChoice
-from services.commission.sitting.proposal import find_period_of_proposal, set_proposed_benefit_or_sum_on_item
+from services.commission.sitting.proposal import calculate_recurring_proposal, set_proposed_benefit_or_sum_on_item
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.people.imported_household import require_income_of_whole_family
@@ -205,9 +205,9 @@ class _SittingResultsRecorder:
             row.application, row.reasons or self._get_standard_protocol_phrase("unanimous")
         )
         latest_conclusion = get_latest_expert_conclusion_digest(case)
-        period = await find_period_of_proposal(self.work, self.sitting, case)
+        calculated = await calculate_recurring_proposal(self.work, self.sitting, case)
         self.sitting.close_vote(
-            row.application, reasons, self.at, unseated, latest_conclusion, row.conclusion, row.ground, period
+            row.application, reasons, self.at, unseated, latest_conclusion, row.conclusion, row.ground, calculated
         )
 
     def _require_reasons_unless_unanimous(self, row: AgendaItemResult) -> None:

@@ -1,7 +1,7 @@
 """Encode and decode the cursors with which agencies page through their event feed.
 
 A cursor identifies the last stored event that a page covered: it is the event's id XOR its transaction and position. A
-restore resets the transactions, which can reorder events, and a lost event may be stored again at another position. Old
+restore resets the transactions, which can reorder events, and a lost event may be stored again at another position. Such
 cursors are then refused, because continuing from one could skip events that now come before it.
 """
 
