@@ -203,7 +203,7 @@ class District:
 
     async def read_paid_sums(self, path: str) -> list[tuple[int, str]]:
         """Return the (person, sum) rows of the bank table at this path."""
-        return sorted((IINS.index(row[1]), f"{row[4] or row[9]:.2f}") for row in await self.read_table_rows(path))
+        return sorted((IINS.index(row[1]), f"{row[4]:.2f}") for row in await self.read_table_rows(path))
 
     async def read_table_rows(self, path: str) -> list[Any]:
         return list(load_workbook(BytesIO((await self.office.get_ok(EXECUTOR, path)).content)).worksheets[0].values)[1:]

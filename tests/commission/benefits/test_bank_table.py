@@ -7,18 +7,22 @@ from pathlib import Path
 import pytest
 from openpyxl import Workbook, load_workbook
 
-from services.commission.benefits.recipient_list.bank_table import BankSpreadsheetRow, stream_bank_spreadsheet
+from services.commission.benefits.recipient_list.bank_table import (
+    BankSpreadsheetRow,
+    FirstSheetOptions,
+    stream_bank_spreadsheet,
+)
 
 IIN, BIN = "900101300017", "990140000384"
 HALYK, UNKNOWN = "KZ006010000000000001", "KZ000120000000000001"
 
 
-async def render_table(*batches: list[BankSpreadsheetRow], cash_apart: bool = False) -> Workbook:
+async def render_table(*batches: list[BankSpreadsheetRow], **options: bool) -> Workbook:
     async def yield_batches() -> AsyncIterator[list[BankSpreadsheetRow]]:
         for batch in batches:
             yield batch
 
-    chunks = stream_bank_spreadsheet(yield_batches(), "en", cash_apart=cash_apart)
+    chunks = stream_bank_spreadsheet(yield_batches(), "en", FirstSheetOptions(**options))
     return load_workbook(BytesIO(b"".join([chunk async for chunk in chunks])))
 
 
@@ -62,9 +66,12 @@ async def test_cash_has_its_own_sheet(cash_apart: bool, first_sheet: list[int]) 
     assert ("Of these, to pay from the first sheet", *((1, 100.1) if cash_apart else (2, 200.2))) in summary.values
 
 
-async def test_sum_that_must_not_be_paid_is_out_of_the_column_of_sums_and_of_its_banks_total() -> None:
-    payments, summary = await render_table([make_line(HALYK), make_line(HALYK, "0.20")._replace(warning="stopped")])
-    assert [(row[4], row[9]) for row in payments.values][1:] == [(100.1, None), (None, 0.2)]
+@pytest.mark.parametrize(("marked_apart", "among_sums"), [(False, 0.2), (True, None)])
+async def test_sum_that_must_not_be_paid_is_set_apart(marked_apart: bool, among_sums: float | None) -> None:
+    payments, summary = await render_table(
+        [make_line(HALYK), make_line(HALYK, "0.20")._replace(warning="stopped")], marked_apart=marked_apart
+    )
+    assert [(row[4], row[9]) for row in payments.values][1:] == [(100.1, None), (among_sums, 0.2)]
     bank, *totals = list(summary.values)[1:5]
     assert bank[1:] == (1, 100.1)
     assert totals == [

@@ -2,18 +2,17 @@
 
 The first sheet holds only payments, because programs that import it treat every row as a payment. The totals and the
 payment codes are on the second sheet. A third lists the payments in cash, if there are any, with room for signatures.
-
-A payment that must not be made has its sum in a column of its own, so that a program that ignores the warning cannot pay it.
 """
 
 from collections import Counter, defaultdict
 from collections.abc import AsyncIterable, AsyncIterator, Iterable, Iterator, Mapping
 from contextlib import closing
+from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
 from typing import Annotated, Literal, NamedTuple
 
-from fastapi import Query
+from fastapi import Depends, Query
 from openpyxl.comments import Comment
 from openpyxl.worksheet.header_footer import HeaderFooter, HeaderFooterItem
 from openpyxl.worksheet.properties import PageSetupProperties
@@ -59,9 +58,22 @@ TOTALS_SHEET_COLUMN_WIDTHS = (70, 16, 22)
 PAYEE_GROUPS_WITHOUT_KNOWN_BANK = ("unknown-bank", "cash", "no-account", "erased", "not-to-pay")
 ReasonNotToPay = Literal["stopped", "sent-back", "account-replaced"]
 SheetRow = tuple[StreamedCellValue, ...]
-CashApart = Annotated[
-    bool, Query(description="Leave the payments in cash out of the first sheet. The third sheet lists them in any case")
-]
+
+
+@dataclass(frozen=True, slots=True)
+class FirstSheetOptions:
+    """What to leave out of the first sheet, so that its column of sums holds only what the bank must pay."""
+
+    cash_apart: Annotated[
+        bool,
+        Query(description="Leave the payments in cash out of the first sheet. The third sheet lists them in any case"),
+    ] = False
+    marked_apart: Annotated[
+        bool, Query(description="Give the sum of a row that must not be paid only in the last column")
+    ] = False
+
+
+RequestedFirstSheet = Annotated[FirstSheetOptions, Depends()]
 
 
 class BankSpreadsheetRow(NamedTuple):
@@ -86,19 +98,19 @@ async def find_reason_not_to_pay(work: UnitOfWork, entitlement: Entitlement, ord
 
 
 def build_bank_spreadsheet_response(
-    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, file_name: str, *, cash_apart: bool
+    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, file_name: str, options: FirstSheetOptions
 ) -> StreamingResponse:
     """Return a response that streams the spreadsheet for the bank while it is built, so that proxies do not time out."""
     headers = {"Content-Disposition": f"attachment; filename={file_name}"}
-    content = stream_bank_spreadsheet(batches, language, cash_apart=cash_apart)
+    content = stream_bank_spreadsheet(batches, language, options)
     return StreamingResponse(content, media_type=XLSX_MEDIA_TYPE, headers=headers)
 
 
 async def stream_bank_spreadsheet(
-    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, *, cash_apart: bool = False
+    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, options: FirstSheetOptions
 ) -> AsyncIterator[bytes]:
     """Yield the bytes of the XLSX spreadsheet for the bank. The event loop can serve other requests between batches."""
-    table = _BankWorkbookBuilder(language, cash_apart)
+    table = _BankWorkbookBuilder(language, options)
     with closing(StreamingXlsxWriter(table.book)) as stream:
         async for lines in batches:
             rows, cash_rows = table.add_payments(lines)
@@ -117,9 +129,9 @@ async def stream_bank_spreadsheet(
 class _BankWorkbookBuilder:
     """Builds the workbook for the bank: one row per payment on the first sheet, and totals per bank on the second."""
 
-    def __init__(self, language: Language, cash_apart: bool) -> None:
+    def __init__(self, language: Language, options: FirstSheetOptions) -> None:
         self._language, self._directory, self._last_position = language, load_bank_directory(), 0
-        self._cash_apart = cash_apart
+        self._options = options
         self._counts = Counter[str]()
         self._sums = defaultdict[str, Decimal](Decimal)
         self._banks_by_bic: dict[str, Bank] = {}
@@ -157,8 +169,8 @@ class _BankWorkbookBuilder:
             row, is_cash = self._add_payment(line), line.cash and bool(line.number)
             if is_cash:
                 position, number, name, _, amount, address, *_, warning, unpaid = row
-                cash_rows.append((position, number, name, address, amount, "", warning, unpaid))
-            if not (is_cash and self._cash_apart):
+                cash_rows.append((position, number, name, address, "" if warning else amount, "", warning, unpaid))
+            if not (is_cash and self._options.cash_apart):
                 rows.append(row)
         return rows, cash_rows
 
@@ -186,10 +198,9 @@ class _BankWorkbookBuilder:
         self._last_position += 1
         self._counts[group] += 1
         self._sums[group] += amount
-        payee = self._last_position, line.number, line.name, account
-        if line.warning:
-            return *payee, "", line.address, bic, kbe, self._translate_label(line.warning), amount or ""
-        return *payee, amount or "", line.address, bic, kbe, "", ""
+        shown = "" if line.warning and self._options.marked_apart else amount or ""
+        mark = (self._translate_label(line.warning), amount or "") if line.warning else ("", "")
+        return self._last_position, line.number, line.name, account, shown, line.address, bic, kbe, *mark
 
     def write_totals_per_bank_sheet(self) -> None:
         sheet, totals = self._summary, list(self._iter_totals_per_bank())
@@ -214,7 +225,7 @@ class _BankWorkbookBuilder:
             if self._counts[group]:
                 yield self._translate_label(group), self._counts[group], self._sums[group]
         yield self._translate_label("total"), self._last_position, sum(self._sums.values(), Decimal(0))
-        left_out = ("not-to-pay", "cash") if self._cash_apart else ("not-to-pay",)
+        left_out = ("not-to-pay", "cash") if self._options.cash_apart else ("not-to-pay",)
         if any(self._counts[group] for group in left_out):
             paid = [group for group in self._counts if group not in left_out]
             count, total = sum(self._counts[one] for one in paid), sum((self._sums[one] for one in paid), Decimal(0))

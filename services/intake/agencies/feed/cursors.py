@@ -13,8 +13,6 @@ from shared.kernel.store.event_store import START_POSITION, EventStore, EventSto
 START_CURSOR = UUID(int=0)
 EVENT_POSITION_BIT_MASK = 2**64 - 1
 TRANSACTION_BIT_SHIFT = 32
-RESTORED_TRANSACTION = 3
-"""The transaction id that a restore gives to all events."""
 SELECT_EVENT_ID_SQL = "select id from events where tx = $1 and position = $2"
 SELECT_EVENTS_IN_ID_RANGE_SQL = "select id, tx, position from events where id between $1 and $2"
 
@@ -35,9 +33,7 @@ async def decode_feed_cursor(store: EventStore, cursor: str) -> EventStorePositi
         return START_POSITION
     bounds = UUID(int=number & ~EVENT_POSITION_BIT_MASK), UUID(int=number | EVENT_POSITION_BIT_MASK)
     for row in await store.pool.fetch(SELECT_EVENTS_IN_ID_RANGE_SQL, *bounds):
-        # Cursors of 1.2.0 and earlier lack the transaction, so they cannot show that they are newer than a restore.
-        is_released_form = row.id.int ^ row.position == number and row.tx != RESTORED_TRANSACTION
-        if is_released_form or row.id.int ^ _pack(row.global_position) == number:
+        if row.id.int ^ number in (_pack(row.global_position), row.position):  # Earlier releases packed no transaction.
             return row.global_position
     raise UnknownFeedCursor
 
