@@ -35,7 +35,7 @@ async def test_first_sheet_holds_only_payments_and_the_second_adds_them_up() -> 
     payments, summary, _ = await render_table(
         first, [], [make_line("", cash=True), make_line(""), make_line("", "", "")]
     )
-    assert [row[:9] for row in payments.values][1:] == [
+    assert list(payments.values)[1:] == [
         (1, IIN, "Әлия", HALYK, 100.1, None, "HSBKKZKX", "19", None),
         (2, BIN, "Әлия", HALYK, 0.2, None, "HSBKKZKX", None, None),
         (3, IIN, "Әлия", UNKNOWN, 100.1, None, "Unknown bank", "19", None),
@@ -66,12 +66,12 @@ async def test_cash_has_its_own_sheet(cash_apart: bool, first_sheet: list[int]) 
     assert ("Of these, to pay from the first sheet", *((1, 100.1) if cash_apart else (2, 200.2))) in summary.values
 
 
-@pytest.mark.parametrize(("marked_apart", "among_sums"), [(False, 0.2), (True, None)])
-async def test_sum_that_must_not_be_paid_is_set_apart(marked_apart: bool, among_sums: float | None) -> None:
+@pytest.mark.parametrize(("marked_apart", "sums"), [(False, [(100.1,), (0.2,)]), (True, [(100.1, None), (None, 0.2)])])
+async def test_sum_that_must_not_be_paid_is_set_apart(marked_apart: bool, sums: list[tuple]) -> None:
     payments, summary = await render_table(
         [make_line(HALYK), make_line(HALYK, "0.20")._replace(warning="stopped")], marked_apart=marked_apart
     )
-    assert [(row[4], row[9]) for row in payments.values][1:] == [(100.1, None), (among_sums, 0.2)]
+    assert [(row[4], *row[9:]) for row in payments.values][1:] == sums
     bank, *totals = list(summary.values)[1:5]
     assert bank[1:] == (1, 100.1)
     assert totals == [

@@ -46,12 +46,13 @@ COLUMN_WIDTHS = {
     "bic": 22,
     "kbe": 7,
     "warning": 54,
-    "sum-not-to-pay": 26,
 }
+MARKED_SUM_COLUMN_WIDTH = {"sum-not-to-pay": 26}
 CASH_COLUMN_WIDTHS = {
     **{column: COLUMN_WIDTHS[column] for column in ("position", "number", "name", "address", "sum")},
     "signature": 28,
-    **{column: COLUMN_WIDTHS[column] for column in ("warning", "sum-not-to-pay")},
+    "warning": COLUMN_WIDTHS["warning"],
+    **MARKED_SUM_COLUMN_WIDTH,
 }
 CASH_ROW_HEIGHT_POINTS = 26
 TOTALS_SHEET_COLUMN_WIDTHS = (70, 16, 22)
@@ -69,7 +70,7 @@ class FirstSheetOptions:
         Query(description="Leave the payments in cash out of the first sheet. The third sheet lists them in any case"),
     ] = False
     marked_apart: Annotated[
-        bool, Query(description="Give the sum of a row that must not be paid only in the last column")
+        bool, Query(description="Move the sum of a row that must not be paid to a further column")
     ] = False
 
 
@@ -136,7 +137,8 @@ class _BankWorkbookBuilder:
         self._sums = defaultdict[str, Decimal](Decimal)
         self._banks_by_bic: dict[str, Bank] = {}
         self.book = new_workbook()
-        payments = self._create_payment_sheet("title", COLUMN_WIDTHS)
+        widths = COLUMN_WIDTHS | MARKED_SUM_COLUMN_WIDTH if options.marked_apart else COLUMN_WIDTHS
+        payments = self._create_payment_sheet("title", widths)
         where_totals_are = self._translate_label("totals-note")
         payments.cell(1, list(COLUMN_WIDTHS).index("sum") + 1).comment = Comment(where_totals_are, "", width=260)
         footer = HeaderFooterItem()
@@ -167,9 +169,12 @@ class _BankWorkbookBuilder:
         cash_rows: list[SheetRow] = []
         for line in lines:
             row, is_cash = self._add_payment(line), line.cash and bool(line.number)
+            position, number, name, account, amount, address, bic, kbe, warning = row
+            to_pay, not_to_pay = ("", amount) if warning else (amount, "")
             if is_cash:
-                position, number, name, _, amount, address, *_, warning, unpaid = row
-                cash_rows.append((position, number, name, address, "" if warning else amount, "", warning, unpaid))
+                cash_rows.append((position, number, name, address, to_pay, "", warning, not_to_pay))
+            if self._options.marked_apart:
+                row = position, number, name, account, to_pay, address, bic, kbe, warning, not_to_pay
             if not (is_cash and self._options.cash_apart):
                 rows.append(row)
         return rows, cash_rows
@@ -198,9 +203,8 @@ class _BankWorkbookBuilder:
         self._last_position += 1
         self._counts[group] += 1
         self._sums[group] += amount
-        shown = "" if line.warning and self._options.marked_apart else amount or ""
-        mark = (self._translate_label(line.warning), amount or "") if line.warning else ("", "")
-        return self._last_position, line.number, line.name, account, shown, line.address, bic, kbe, *mark
+        warning = self._translate_label(line.warning) if line.warning else ""
+        return self._last_position, line.number, line.name, account, amount or "", line.address, bic, kbe, warning
 
     def write_totals_per_bank_sheet(self) -> None:
         sheet, totals = self._summary, list(self._iter_totals_per_bank())
