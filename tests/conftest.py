@@ -129,6 +129,14 @@ def command_line_built_once() -> Iterator[None]:
 
 
 @pytest.fixture(scope="session", autouse=True)
+def commands_that_keep_the_workers_priority() -> Iterator[None]:
+    """A backup through `CliRunner` would lower this process's CPU weight for all later tests."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("shared.kernel.runtime.niceness.lower_process_priority", lambda: None)
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
 def timeouts_that_outlast_a_pause() -> Iterator[None]:
     """Lengthen the product's timeouts of a second or two, which a pause of a loaded machine would use up.
 

@@ -174,13 +174,19 @@ async def see_ground_of_refusal(department: Department, ineligible: Project, eli
         assert [read_text(one) for one in page.select("[data-ground]")] == lines
 
 
+async def read_all_pages(page: PlainPage) -> list[PlainPage]:
+    pages = [page]
+    while pages[-1].select("a", "Next page"):
+        pages.append(copy(pages[-1]))
+        await pages[-1].follow(text="Next page")
+    return pages
+
+
 async def examine(department: Department, projects: list[Project]) -> None:
     ids = ",".join(project.id for project in projects)
-    page = await department.open("executor")
-    while page.select("a", "Next page"):
-        await page.follow(text="Next page")
+    pages = await read_all_pages(await department.open("executor"))
     for remark in ("A ground of refusal holds", "to announce"):
-        marked = [row.find(".//a[@data-kind]").get("href") for row in page.select("#queue tr", remark)]
+        marked = [row.find(".//a[@data-kind]").get("href") for one in pages for row in one.select("#queue tr", remark)]
         assert marked == [f"/cases/{projects[-1].id}"]
     await (await department.open("executor", f"/cases/{projects[0].id}/admit")).submit(button="Admit and send")
     rest = ids.partition(",")[2]
@@ -196,15 +202,15 @@ async def examine(department: Department, projects: list[Project]) -> None:
 
 async def list_work(department: Department, user: str) -> list[str]:
     """Return the kind of each row of "My work", after checking that its count is their number plus the rows left out."""
-    page = await department.open(user, "/work")
-    department.shown.pop()  # A user would not open it here.
-    kinds = [link.get("data-kind") for link in page.select("#queue [data-kind]")]
+    pages = await read_all_pages(await department.open(user, "/work"))
+    del department.shown[-len(pages) :]  # A user would not open them here.
+    kinds = [link.get("data-kind") for page in pages for link in page.select("#queue [data-kind]")]
     total = 0
-    for group in page.select("#queue tbody"):
+    for group in (group for page in pages for group in page.select("#queue tbody")):
         rows = group.findall(".//a[@data-kind]")
         stated = re.search(r"\((\d+)\)", read_text(group.find("tr")))
         total += int(stated[1]) if stated and len(rows) == MAX_ITEMS_PER_GROUP else len(rows)
-    assert page.read(".tabs a") == f"All {total}"
+    assert pages[0].read(".tabs a") == f"All {total}"
     return kinds
 
 
