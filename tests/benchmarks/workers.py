@@ -48,19 +48,29 @@ async def measure_cases(home: Path, operator: Client, case_count: int) -> dict[s
 
 
 async def measure_takeover(home: Path, stop_signal: signal.Signals) -> float:
-    """Stop one of commission's two workers, and return the seconds until the other holds all duties."""
+    """Stop one of commission's two workers, and return the seconds until its duties are held again.
+
+    A killed worker is restarted, and may take some of them before the other does.
+    """
     database = await connect_to_service(EmbeddedPostgres(home), "commission")
 
-    async def are_all_duties_held_by(worker_count: int) -> bool:
+    async def find_holders_of_all_duties() -> set[int]:
         holders = await database.fetchval(DUTY_HOLDERS_SQL) or []
-        return len(holders) == COMMISSION_DUTY_COUNT and len(set(holders)) == worker_count
+        return set(holders) if len(holders) == COMMISSION_DUTY_COUNT else set()
 
-    await eventually(lambda: are_all_duties_held_by(2))
+    async def are_duties_shared() -> bool:
+        return len(await find_holders_of_all_duties()) == 2
+
+    async def are_duties_taken_over() -> bool:
+        return await find_holders_of_all_duties() not in (set(), before)
+
+    await eventually(are_duties_shared)
+    before = await find_holders_of_all_duties()
     pid = list_workers(home, "commission")[0]
     started_at = time.monotonic()
     os.kill(pid, stop_signal)
     try:
-        await eventually(lambda: are_all_duties_held_by(1))
+        await eventually(are_duties_taken_over)
         return time.monotonic() - started_at
     finally:
         if stop_signal == signal.SIGSTOP:
@@ -92,6 +102,6 @@ async def measure(scale: RunOptions) -> Report:
         metrics,
         [
             "The figures include setting the office up, and a demo never pauses to gather larger batches.",
-            "A takeover ends when the other worker holds all subscriptions. Kafka moves the partitions separately.",
+            "A takeover ends when all subscriptions are held again. Kafka moves the partitions separately.",
         ],
     )

@@ -37,11 +37,12 @@ async def query(home: Path, service: str, statement: str, *values: object) -> An
 
 async def restore_released_backup(commit: str, release: Path, home: Path) -> None:
     """Restore the backup of `commit` with the code in `release`, so that no later migration is applied."""
-    backup = home.with_name("released-backup")
-    with tarfile.open(CHECKOUT / "tests" / "released" / commit / "backup.tar") as packed:
+    backup, recorded = home.with_name("released-backup"), CHECKOUT / "tests" / "released" / commit
+    with tarfile.open(recorded / "backup.tar") as packed:
         packed.extraction_filter = getattr(tarfile, "data_filter", None)
         packed.extractall(backup)
-    await run_command(release, home, "restore", backup)
+    key = recorded / "backup.key"
+    await run_command(release, home, "restore", backup, *(("--key", key) if key.exists() else ()))
     InstallationHome.open(home).mark_sample_case_played()
 
 
