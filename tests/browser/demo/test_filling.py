@@ -267,7 +267,7 @@ async def test_statement_equals_the_sums_of_the_pay_lists_and_contracts(
 
 async def add_up_bank_table(reader: Client, path: str) -> Decimal:
     sheet = load_workbook(BytesIO((await reader.file(path))[1])).worksheets[0]
-    return sum((Decimal(str(row[4] or row[9])) for row in sheet.iter_rows(min_row=2, values_only=True)), Decimal(0))
+    return sum((Decimal(str(row[4])) for row in sheet.iter_rows(min_row=2, values_only=True)), Decimal(0))
 
 
 async def add_up_orders_of_case(reader: Client, application: str) -> Decimal:

@@ -89,8 +89,8 @@ def find_missed_application_deadline(case: Case, gives: BenefitRules, proposal: 
 async def calculate_benefit_as_voted(work: UnitOfWork, case: Case, benefit: Giving) -> Giving | None:
     """Return the case's benefit with the sums that its commission voted for.
 
-    A vote stores a recurring benefit. Any other, and that of an earlier release's vote, is recalculated with the months
-    of `benefit`, within the vote's year. Return None if no commission fixed a sum, or if the MCI of its day is unknown.
+    A vote stores the payments of a recurring benefit. If it has none, recalculate `benefit` at the MCI of the sitting's
+    day, and drop its months after the vote's year. Return None if no commission fixed a sum, or that MCI is unknown.
     """
     if (vote := case.standing_vote) and vote.calculated:
         return vote.calculated

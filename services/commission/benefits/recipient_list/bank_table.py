@@ -56,7 +56,7 @@ CASH_COLUMN_WIDTHS = {
 }
 CASH_ROW_HEIGHT_POINTS = 26
 TOTALS_SHEET_COLUMN_WIDTHS = (70, 16, 22)
-PAYEE_GROUPS_WITHOUT_KNOWN_BANK = ("unknown-bank", "cash", "no-account", "erased", "not-to-pay")
+GROUPS_OUTSIDE_BANK_TOTALS = ("unknown-bank", "cash", "no-account", "erased", "not-to-pay")
 ReasonNotToPay = Literal["stopped", "sent-back", "account-replaced"]
 SheetRow = tuple[StreamedCellValue, ...]
 
@@ -225,7 +225,7 @@ class _BankWorkbookBuilder:
         for bic, bank in sorted(self._banks_by_bic.items()):
             if self._counts[bic]:
                 yield f"{bic}, {bank.name}", self._counts[bic], self._sums[bic]
-        for group in PAYEE_GROUPS_WITHOUT_KNOWN_BANK:
+        for group in GROUPS_OUTSIDE_BANK_TOTALS:
             if self._counts[group]:
                 yield self._translate_label(group), self._counts[group], self._sums[group]
         yield self._translate_label("total"), self._last_position, sum(self._sums.values(), Decimal(0))
