@@ -131,7 +131,7 @@ class ApplicationDecided(CaseFact, SensitiveModel):
     `step.outcome` is `granted` or `refused`. `gives` is the benefit that the members found necessary. `sum` is
     the sum granted in tenge, if the procedure has no benefits. Earlier releases always granted the sum requested.
     `calculated` has a recurring benefit's payments as the members saw them, unless they were unknown or an earlier release
-    stored the vote.
+    stored the vote. `calculation` is what the procedure's rules advised, if the vote or an exclusion is a final refusal.
 
     In a competition nobody votes, so `tally` counts only the recused. `points` is then the application's result,
     rounded to two decimals, and `place` its place in the ranking of the call with the code `call`.
@@ -144,6 +144,7 @@ class ApplicationDecided(CaseFact, SensitiveModel):
     ground: Annotated[str | None, Sensitive(None)] = None
     gives: Annotated[Proposed | None, Sensitive(None)] = None
     calculated: Annotated[Giving | None, Sensitive(None)] = None
+    calculation: Annotated[Calculation | None, Sensitive(None)] = None
     sum: Annotated[str | None, Sensitive(None)] = None
     call: str | None = None
     points: str | None = None

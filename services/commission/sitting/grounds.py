@@ -9,7 +9,7 @@ from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.case import Case
 from shared.case.competition import list_competition_refusal_grounds
-from shared.case.eligibility import list_usable_ground_titles
+from shared.case.eligibility import calculate_for_refusal, list_usable_ground_titles
 from shared.case.loading import load_case
 from shared.case.policies import Policy, load_policies
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -25,6 +25,15 @@ def does_commission_make_final_decision(case: Case) -> bool:
     """Return whether the commission's vote is the final decision on the case, rather than advice to a deciding official."""
     vote = case.get_current_step("decide").code
     return not any(vote in case.procedure.preceding_steps[step.code] for step in case.get_steps_of_kind("determine"))
+
+
+async def record_calculation_of_item(work: UnitOfWork, sitting: Sitting, case: Case, at: datetime) -> None:
+    """Keep what a refusal rests on, so that a corrected figure can open its review. That needs no explanation."""
+    item = sitting.items[case.application]
+    is_final_refusal = (item.is_refused or item.is_excluded) and does_commission_make_final_decision(case)
+    if is_final_refusal and sitting.pending_events and (used := await calculate_for_refusal(work, case, at)):
+        omitted = used.omitted_lines + len(used.lines)
+        sitting.record_calculation(case.application, used.model_copy(update={"lines": (), "omitted_lines": omitted}))
 
 
 async def list_refusal_ground_choices(work: UnitOfWork, case: Case, language: Language) -> dict[str, str]:

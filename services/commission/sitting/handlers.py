@@ -38,6 +38,7 @@ from services.commission.sitting.conflicts import (
     recuse_members_with_conflict_of_interest,
 )
 from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
+from services.commission.sitting.grounds import record_calculation_of_item
 from services.commission.sitting.hearings.rules import (
     require_refusal_hearings_completed,
 )
@@ -183,6 +184,7 @@ async def close_vote(
     sitting.close_vote(
         application, reasons, at, command.silent, latest_conclusion, command.conclusion, command.ground, calculated
     )
+    await record_calculation_of_item(work, sitting, case, at)
     await require_benefit_proposed_for_granted_items(work, sitting, [application])
     case.require_case_not_ended()
     case.validate_step_completion_time(at, work.now, case.get_current_step("decide").code)

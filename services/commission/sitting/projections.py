@@ -33,6 +33,7 @@ EVENT_NAMES_THAT_CHANGE_NO_SUMMARY = (
     "sitting.voted",
     "sitting.vote-recorded",
     "sitting.decided",
+    "sitting.calculated",
     "sitting.points-given",
     "sitting.points-recorded",
 )

@@ -208,6 +208,7 @@ def _build_application_decided_event(
         place=item.standing.place if item.standing else None,
         gives=item.proposed if count.outcome == "granted" else None,
         calculated=event.calculated if count.outcome == "granted" else None,
+        calculation=item.calculation if count.outcome == "refused" and not item.standing else None,
         sum=item.sum or case.requested_amount or None if awards_sum else None,
     )
 

@@ -58,6 +58,7 @@ async def test_excluded_application_is_refused_without_points(competition: Compe
     assert (await competition.close(sitting)).is_success
     decision = await competition.get_decision(application)
     assert decision.reasons.text == "Заявление исключено из конкурса. Справка поддельная."
+    assert decision.calculation.excluded_grounds == ("never",)
     await competition.finish(sitting)
     assert (await competition.get_call())["line"] == []
     assert await office.post_refused(FARIDA, f"{item}/reinstatement", reason="Late.") == ProtocolAlreadyApproved.code()

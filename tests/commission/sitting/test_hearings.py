@@ -4,6 +4,7 @@ All days are in March 2026. The 23rd to the 25th are days off.
 """
 
 import json
+from datetime import date
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -15,6 +16,7 @@ from shared.case.disputes.remedies import describe_remedies_against_refusal, fin
 from shared.case.loading import load_case
 from shared.contracts.delivery import NoticeHandedOver
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
+from shared.contracts.intake import FigureSet
 from shared.documents.decisions import build_refusal_document
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.commission.office import (
@@ -331,8 +333,9 @@ async def test_without_the_policy_pages_require_the_ground_and_nothing_waits(sit
     assert refusal.ground == GROUND
 
 
-async def hold_sitting_with_condition(office: CommissionDriver, when: str) -> HeldSitting:
+async def hold_sitting_with_condition(office: CommissionDriver, when: str, act: str | None = None) -> HeldSitting:
     edition = json.loads(load_test_edition().text)
+    edition["act"]["code"] = act or edition["act"]["code"]
     ground = {"code": "dated", "when": when, "title": edition["procedure"]["title"], "assumed": True}
     edition["procedure"]["refusal_grounds"].append(ground)
     return await hold_sitting(office, edition)
@@ -353,6 +356,38 @@ async def test_last_word_cannot_contradict_a_grounds_condition(
     response = await office.post(FARIDA, f"{sitting.path}/results", present=MEMBERS, items=rows)
     assert not response.is_success
     assert code in response.text
+
+
+async def test_corrected_ground_stores_the_calculation_of_that_moment(office: CommissionDriver) -> None:
+    sitting = await hold_sitting_with_condition(office, "mci < 4000", act=f"act-{uuid4().hex[:8]}")
+    await sitting.record_votes()
+    await enter_mci(sitting, "3000.00")
+    path = f"{sitting.path}/corrections/{sitting.loser}/reasons"
+    await office.post_ok(FARIDA, path, reasons="-", reason="-", ground="dated")
+    assert (await office.load_case(sitting.loser)).standing_vote.calculation.grounds == ("dated",)
+
+
+async def enter_mci(sitting: HeldSitting, tenge: str) -> None:
+    office = sitting.office
+    figure = FigureSet(happened_at=office.clock.at, figure="mci", since=date(2026, 1, 1), tenge=tenge, source="-")
+    await office.deliver_event("intake", f"figures:{(await office.load_case(sitting.loser)).edition.act.code}", figure)
+
+
+async def test_refusal_without_a_hearing_is_reviewed_when_its_figure_is_corrected(office: CommissionDriver) -> None:
+    """The MCI of 2026 is 4,325 tenge, so the ground holds until the figure is corrected to 5,000."""
+    sitting = await hold_sitting_with_condition(office, "mci < 4500", act=f"act-{uuid4().hex[:8]}")
+    rows = [
+        {"application": application, "votes": "against", "reasons": "-", "ground": ground}
+        for application, ground in ((sitting.loser, "dated"), (sitting.winner, GROUND))
+    ]
+    await office.post_ok(FARIDA, f"{sitting.path}/results", present=MEMBERS, items=rows)
+    await office.sign_and_approve_protocol(sitting.id)
+    for application in (sitting.loser, sitting.winner):
+        await office.notify_applicant(application, "refused")
+    await enter_mci(sitting, "5000.00")
+    for application, kinds in ((sitting.loser, ["refusal-outdated"]), (sitting.winner, [])):
+        review = await office.get_json(HEAD, f"/applications/{application}/benefit-review")
+        assert [cause["kind"] for cause in review["causes"]] == kinds
 
 
 async def test_announcement_of_a_vote_stores_its_calculation(office: CommissionDriver) -> None:

@@ -22,7 +22,7 @@ class CalculatedRefusal(NamedTuple):
 
 
 def find_calculated_refusal(case: Case) -> CalculatedRefusal | None:
-    """Return the case's refusal, if it followed a calculation that used a figure. A body's is in its announcement.
+    """Return the case's refusal, if it followed a calculation that used a figure.
 
     A calculation that failed may have lacked a figure, so it counts too, unless the refusal did not depend on it.
     """
@@ -33,8 +33,9 @@ def find_calculated_refusal(case: Case) -> CalculatedRefusal | None:
     match refusal := decision.body:
         case ApplicationDetermined() | ApplicationRefused():
             used = refusal.calculation
-        case ApplicationDecided() if hearing := find_latest_hearing(case):
-            used = hearing.intent.calculation
+        case ApplicationDecided():
+            hearing = find_latest_hearing(case)  # A vote of an earlier release has no calculation of its own.
+            used = refusal.calculation or (hearing.intent.calculation if hearing else None)
         case _:
             return None
     if used is None:

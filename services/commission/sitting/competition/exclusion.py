@@ -7,7 +7,7 @@ from services.commission.sitting.access import load_sitting_as_secretary
 from services.commission.sitting.competition.commands import ExcludeApplication, ReinstateApplication
 from services.commission.sitting.competition.handlers import recalculate_ranking_and_save_sitting
 from services.commission.sitting.conflicts import find_conflicts_of_interest, recuse_members_with_conflict_of_interest
-from services.commission.sitting.grounds import list_grounds_open_to_body
+from services.commission.sitting.grounds import list_grounds_open_to_body, record_calculation_of_item
 from services.commission.sitting.model.competition_refusals import NotAGroundForExclusion
 from services.commission.sitting.withdrawal import take_case_off_agenda
 from shared.case.case import Case
@@ -52,6 +52,7 @@ async def exclude_application(
     sitting.exclude_application(application, command.ground, reasons, work.now)
     forbid_refusal_if_granted_before_complaint(case)
     await _require_ground_for_exclusion(work, case, command.ground)
+    await record_calculation_of_item(work, sitting, case, work.now)
     await recalculate_ranking_and_save_sitting(work, issuer, sitting)
     return str(sitting_id)
 

@@ -273,6 +273,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "sitting.discussed": SittingMeeting.AgendaItemDiscussed,
     "sitting.help-proposed": SittingMeeting.BenefitProposed,
     "sitting.sum-proposed": SittingMeeting.SumProposed,
+    "sitting.calculated": SittingMeeting.AgendaItemCalculated,
     "sitting.voted": SittingMeeting.MemberVoted,
     "sitting.vote-recorded": SittingMeeting.VoteRecorded,
     "sitting.decided": SittingMeeting.AgendaItemDecided,

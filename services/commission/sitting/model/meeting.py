@@ -31,6 +31,7 @@ from services.commission.sitting.model.refusals import (
 )
 from services.commission.sitting.model.state import AgendaItem, RollCall
 from services.commission.sitting.model.voting import MemberVoteChoice, VoteCountResult, count_votes, has_quorum
+from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving, Proposed
 from shared.contracts.personal import Personal
 from shared.contracts.sensitive import Sensitive, SensitiveModel, SensitiveText
@@ -75,6 +76,12 @@ class SittingMeeting(SittingAgenda):
         application: UUID
         sum: SensitiveText
         reason: Personal | None = None
+
+    class AgendaItemCalculated(Aggregate.Event, SensitiveModel):
+        """What the procedure's rules advised when the body refused an item or excluded it."""
+
+        application: UUID
+        calculation: Annotated[Calculation | None, Sensitive(None)]
 
     class MemberVoted(Aggregate.Event):
         application: UUID
@@ -352,6 +359,10 @@ class SittingMeeting(SittingAgenda):
     def _record_sum_proposed(self, application: UUID, sum: str, reason: Personal | None = None) -> None:
         self.items[application].sum = sum
         self.items[application].sum_reason = reason
+
+    @event(AgendaItemCalculated)
+    def record_calculation(self, application: UUID, calculation: Calculation | None) -> None:
+        self.items[application].calculation = calculation
 
     @event(MemberVoted)
     def _record_member_voted(self, application: UUID, member: UUID, choice: MemberVoteChoice) -> None:

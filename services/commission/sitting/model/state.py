@@ -11,6 +11,7 @@ from pydantic import BaseModel, ConfigDict
 
 from services.commission.body.domain import DecidingBodyMembership
 from services.commission.sitting.model.voting import MemberVoteChoice, VoteCountResult
+from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving, Proposed
 from shared.contracts.personal import Personal
 
@@ -103,6 +104,7 @@ class AgendaItem:
     - `proposed`: the benefit being voted on, if the procedure grants benefits.
     - `sum`: otherwise, the proposed sum in tenge. If it is None, the vote is on the sum requested.
     - `calculated`: the proposed benefit's payments when the vote was last closed.
+    - `calculation`: what the rules advised at the last refusal or exclusion, if the body's decision is final.
     - `conclusion`: the digest of the expert conclusion when the item was put on the agenda, updated when it is
       discussed.
     - `revote_reason`: why the vote was last reopened.
@@ -123,6 +125,7 @@ class AgendaItem:
     note: Personal | None = None
     proposed: Proposed | None = None
     calculated: Giving | None = None
+    calculation: Calculation | None = None
     sum: str | None = None
     discussed_at: datetime | None = None
     votes: dict[UUID, MemberVoteChoice] = field(default_factory=dict)

@@ -18,6 +18,7 @@ from services.commission.sitting.commands import (
 )
 from services.commission.sitting.competition.handlers import recalculate_ranking_and_save_sitting
 from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
+from services.commission.sitting.grounds import record_calculation_of_item
 from services.commission.sitting.withdrawal import take_case_off_agenda
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests
@@ -80,6 +81,7 @@ async def correct_vote(
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     reasons = sitting.as_personal_data(application, command.reasons) if command.reasons else None
     sitting.correct_vote(application, command.member, command.choice, command.reason, work.now, reasons, command.ground)
+    await record_calculation_of_item(work, sitting, await load_case(work, application), work.now)
     await require_benefit_proposed_for_granted_items(work, sitting, [application])
     work.save_aggregate(sitting)
     await check_decisions_and_apply_their_effects(work, issuer, sitting, [application], work.now)
@@ -100,6 +102,7 @@ async def correct_decision_reasons(
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     reasons = sitting.as_personal_data(application, command.reasons)
     sitting.correct_decision_reasons(application, reasons, command.reason, work.now, command.ground)
+    await record_calculation_of_item(work, sitting, await load_case(work, application), work.now)
     work.save_aggregate(sitting)
     await check_decisions_and_apply_their_effects(work, issuer, sitting, [application], work.now)
     return str(sitting_id)

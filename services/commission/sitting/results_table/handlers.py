@@ -17,6 +17,7 @@ from services.commission.sitting.decisions import (
     check_decisions_and_apply_their_effects,
     check_refusal_grounds_and_update_budgets,
 )
+from services.commission.sitting.grounds import record_calculation_of_item
 from services.commission.sitting.handlers import take_roll_call
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.refusals import (
@@ -209,6 +210,7 @@ class _SittingResultsRecorder:
         self.sitting.close_vote(
             row.application, reasons, self.at, unseated, latest_conclusion, row.conclusion, row.ground, calculated
         )
+        await record_calculation_of_item(self.work, self.sitting, case, self.at)
 
     def _require_reasons_unless_unanimous(self, row: AgendaItemResult) -> None:
         count = self.sitting.get_agenda_item(row.application).vote_count
