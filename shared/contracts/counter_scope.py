@@ -18,15 +18,19 @@ class CounterScope(Contract):
 
     - `offices`: the providers and other offices whose clerks have identified the holder.
     - `key`: identifies the password. It stays the same when the holder changes the password or an office is added.
+    - `applications`: those filed online with a password from before 1.0, whose ids have no mark of it.
     """
 
     offices: tuple[str, ...]
     key: UUID
+    applications: tuple[UUID, ...] = ()
 
     def covers_application(self, application: UUID, offices: Iterable[str]) -> bool:
         """Return whether a user with this limited password may open an application that the given offices may read."""
-        return any(office in self.offices for office in offices) or application == self._embed_password_digest_in_id(
-            application
+        return (
+            any(office in self.offices for office in offices)
+            or application in self.applications
+            or application == self._embed_password_digest_in_id(application)
         )
 
     def create_application_id(self) -> UUID:

@@ -3,16 +3,18 @@
 from datetime import timedelta
 from functools import partial
 from typing import Any
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 from httpx import Response
 
+from services.intake.identity.account.domain import Account
 from services.intake.identity.account.handlers import open_account_by_certificate
+from services.intake.main import update_accounts_of_earlier_releases
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import verify_token
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
-from tests.intake.identity.logins import EXECUTOR_GRANT, log_in
+from tests.intake.identity.logins import EXECUTOR_GRANT, NEW_PASSWORD, log_in
 from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, OTHER_IIN, PREFIX, PROVIDER, SECRET, IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
 
@@ -218,3 +220,60 @@ class TestNewcomerCode:
         await counter.register_application()
         commands = (await counter.get(f"/procedures/{IDEAS_PROCEDURE}/commands")).json()
         assert [command["name"] for command in commands] == ["register", "give-first-code", "turn-away"]
+
+
+class TestPasswordFromBeforeVersionOne:
+    @pytest.fixture(autouse=True)
+    async def old_password(self, counter: IntakeClient, monkeypatch: pytest.MonkeyPatch) -> None:
+        """A newcomer's password, whose event names neither its origin nor an office. The clerk had changed office."""
+        former = {"role": "chancellery", "provider": PROVIDER}
+        body = {"number": OTHER_IIN, "name": "Айгүл", "grants": [former, former | {"provider": "sozak-social"}]}
+        clerk = (await counter.post("/accounts", body, Role.OPERATOR)).json()["id"]
+        assert (await counter.post(f"/accounts/{clerk}/revocations", former, Role.OPERATOR)).is_success
+        body = {"number": IIN, "name": "Асқар Бейсенов", "identity_seen": True}
+        code = (await counter.post("/accounts/first-codes", body, account=UUID(clerk))).json()["code"]
+        set_password = Account.set_password
+        monkeypatch.setattr(Account, "set_password", lambda self, credential, *_: set_password(self, credential, None))
+        assert (await choose_password(counter, code)).is_success
+
+    async def test_changed_password_keeps_the_clerks_office_and_what_it_filed(
+        self, counter: IntakeClient, visitor: OnlineApplicant
+    ) -> None:
+        visitor.token = (await log_in(counter, password=CHOSEN_PASSWORD)).json()["token"]
+        filed = await (await (await visitor.start_draft()).fill_draft()).file_draft(signer_iin=None)
+        headers = {"Authorization": f"Bearer {visitor.token}", "Idempotency-Key": "change"}
+        body = {"old": CHOSEN_PASSWORD, "new": NEW_PASSWORD}
+        assert (await counter.client.post(f"{PREFIX}/accounts/me/password", json=body, headers=headers)).is_success
+        await update_accounts_of_earlier_releases(counter.node)
+        token = (await log_in(counter, password=NEW_PASSWORD)).json()["token"]
+        scope = verify_token(counter.key.public_key(), token).counter_scope
+        assert scope.offices == ("sozak-social",)
+        assert [scope.covers_application(one, ["other"]) for one in (UUID(filed.json()["id"]), uuid4())] == [
+            True,
+            False,
+        ]
+
+    @pytest.mark.parametrize("by_code", [True, False])
+    async def test_password_that_the_operator_replaced_stays_unlimited(
+        self, counter: IntakeClient, by_code: bool
+    ) -> None:
+        account = (await log_in(counter, password=CHOSEN_PASSWORD)).json()["account"]
+        if by_code:
+            await choose_password(counter, await issue_code(counter), password=NEW_PASSWORD)
+        else:
+            await counter.post(f"/accounts/{account}/password", {"password": NEW_PASSWORD}, Role.OPERATOR)
+        await update_accounts_of_earlier_releases(counter.node)
+        token = (await log_in(counter, password=NEW_PASSWORD)).json()["token"]
+        assert verify_token(counter.key.public_key(), token).counter_scope is None
+
+    @pytest.mark.parametrize(("grant", "status"), [(EXECUTOR_GRANT, 401), ({"role": "operator"}, 200)])
+    async def test_officials_password_is_cancelled_unless_they_are_an_operator(
+        self, counter: IntakeClient, monkeypatch: pytest.MonkeyPatch, grant, status
+    ) -> None:
+        account = (await log_in(counter, password=CHOSEN_PASSWORD)).json()["account"]
+        with monkeypatch.context() as old_release:
+            old_release.setattr(Account, "cancel_credentials_from_counter", lambda _: None)
+            assert (await counter.post(f"/accounts/{account}/grants", grant, Role.OPERATOR)).is_success
+        assert (await log_in(counter, password=CHOSEN_PASSWORD)).is_success
+        await update_accounts_of_earlier_releases(counter.node)
+        assert (await log_in(counter, password=CHOSEN_PASSWORD)).status_code == status

@@ -60,5 +60,5 @@ async def test_cabinet_that_an_earlier_release_opened_is_known_after_the_next_st
         earlier_release.setattr(notices, "EVENTS_THAT_CHANGE_CABINET_ACCESS", ())
         await open_cabinet(installation, filing)
     assert not (await get_channels(installation, filing))["cabinet"]
-    await intake.emit_missing_cabinet_access_events(installation.system.nodes["intake"])
+    await intake.update_accounts_of_earlier_releases(installation.system.nodes["intake"])
     assert (await get_channels(installation, filing))["cabinet"]

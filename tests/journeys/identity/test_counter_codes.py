@@ -15,6 +15,10 @@ from reglament.demo.environment import FictionalApplicant
 from reglament.demo.login import log_in_with_certificate
 from reglament.demo.online_filing import fill_draft_application
 from reglament.demo.people import DEMO_PASSWORD
+from services.intake.identity.account import redeeming
+from services.intake.identity.account.domain import Account
+from services.intake.identity.account.handlers import store_password
+from services.intake.main import update_accounts_of_earlier_releases
 from services.notification.account_notices import mails
 from services.notification.account_notices.projections import ACCOUNT_MAIL_PROJECTION
 from services.notification.mail.contact import load_applicant_contact
@@ -22,7 +26,9 @@ from services.notification.mail.deliver import send_pending_mail
 from services.notification.mail.pending import PendingMail
 from services.notification.settings import MailSettings
 from shared.case.loading import load_case
+from shared.case.people.notice_channels import can_notify_applicant_online
 from shared.identity.roles import AccountRoleGrant, Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
@@ -379,3 +385,36 @@ async def test_holder_is_told_when_the_operator_sets_address_and_password(
     holder = await log_in_by_certificate(citizen)
     await holder.command(f"{INTAKE}/accounts/me/password", {"new": "my own once more"})
     await citizen.log_in("my own once more")
+
+
+class TestPasswordFromBeforeVersionOne:
+    @pytest.fixture(autouse=True)
+    def old_release(self, monkeypatch: pytest.MonkeyPatch) -> None:
+        async def store(work: UnitOfWork, account: Account, password: str, _: tuple[str, ...]) -> None:
+            await store_password(work, account, password, None)
+
+        monkeypatch.setattr(redeeming, "_store_password_set_with_clerk_code", store)
+
+    async def test_next_start_limits_it_and_its_address_to_the_clerks_office(
+        self, installation: Installation, newcomer: Citizen
+    ) -> None:
+        filing, elsewhere = await newcomer.register_in_karaganda(), str(newcomer.sozak.application)
+        await newcomer.enter_receipt_code(await get_receipt(filing), NEW_PASSWORD)
+        contact = {"email": OWN_ADDRESS, "language": "en"}
+        await (await newcomer.log_in(NEW_PASSWORD)).command(f"{INTAKE}/accounts/me/contact", contact)
+        receipt = await give_code(filing)
+        await run_offer(filing, "head", "confirm-code")
+        await newcomer.enter_receipt_code(receipt, CLERKS_PASSWORD)
+        clerk = await newcomer.log_in(CLERKS_PASSWORD)
+        await clerk.command(f"{INTAKE}/accounts/me/contact", {"email": "diverted@example.kz", "language": "en"})
+        assert await list_cases(clerk) == {filing.id, elsewhere}
+
+        for _ in range(2):
+            await update_accounts_of_earlier_releases(installation.system.nodes["intake"])
+        await installation.wait_until_consistent(filing.account)
+        assert await list_cases(await newcomer.log_in(CLERKS_PASSWORD)) == {filing.id}
+        work = await installation.system.nodes["notification"].begin_unit_of_work()
+        cases = [await load_case(work, application) for application in (filing.id, elsewhere)]
+        addresses = [(await load_applicant_contact(work, case)).email for case in cases]
+        assert addresses == ["diverted@example.kz", OWN_ADDRESS]
+        assert [await can_notify_applicant_online(work, case) for case in cases] == [True, False]

@@ -66,12 +66,18 @@ class Account(Aggregate):
     class PasswordSet(Aggregate.Event):
         """A password was set. `counter_scope` names the offices whose cases it opens, if it was set with a clerk's code.
 
-        Events of earlier releases have neither `identified_by` nor `counter_scope`. Their passwords open all cases.
+        Events from before 1.0 have neither `identified_by` nor `counter_scope`. `CounterPasswordLimited` follows them.
         """
 
         credential: UUID
         identified_by: IdentifiedBy | None = None
         counter_scope: CounterScope | None = None
+
+    class CounterPasswordLimited(Aggregate.Event):
+        """A password that was set with a clerk's code before 1.0 got its scope, as did the last `contacts` addresses."""
+
+        counter_scope: CounterScope
+        contacts: int
 
     class OfficesAddedToPassword(Aggregate.Event):
         """The current password now opens the cases of more offices, because the holder entered a code from their clerk."""
@@ -248,6 +254,12 @@ class Account(Aggregate):
         """
         self._require_not_erased()
         self._apply_password_set(credential, identified_by, scope)
+
+    @event(CounterPasswordLimited)
+    def limit_counter_password(self, counter_scope: CounterScope, contacts: int) -> None:
+        self.identified_by, self.counter_scope = IdentifiedBy.COUNTER, counter_scope
+        if contacts:
+            self.email_scope, self.unlimited_email = counter_scope, self.former_email if contacts == 1 else None
 
     def add_offices_to_password(self, offices: tuple[str, ...], application: UUID | None) -> None:
         """Let the account's password open the cases of more offices, because their clerk has also identified the holder.
@@ -487,7 +499,7 @@ class Account(Aggregate):
     @event(OfficesAddedToPassword)
     def _apply_offices_added(self, offices: tuple[str, ...], application: UUID | None) -> None:
         if scope := self.counter_scope:
-            self.counter_scope = CounterScope(offices=tuple(dict.fromkeys((*scope.offices, *offices))), key=scope.key)
+            self.counter_scope = scope.model_copy(update={"offices": tuple(dict.fromkeys((*scope.offices, *offices)))})
         self.used_receipts += (application,) if application else ()
         if self.password_code and self.password_code.is_issued_at_office_counter:
             self.password_code = None  # no second official confirmed it, and the password is now shared
@@ -587,6 +599,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "account.password-set": Account.PasswordSet,
     "account.password-code-given": Account.PasswordCodeIssued,
     "account.password-code-cancelled": Account.PasswordCodeCancelled,
+    "account.password-limited": Account.CounterPasswordLimited,
     "account.password-offices-added": Account.OfficesAddedToPassword,
     "account.password-voided": Account.CounterPasswordVoided,
     "account.counter-asked": Account.CounterRequestMade,
