@@ -206,6 +206,12 @@ async def copy_expired_security_entries(home: Path, service: str) -> None:
 
 
 @EARLY_RELEASES
+async def test_password_from_a_receipt_opens_one_office(restored: RestoredInstallation) -> None:
+    applicant = await restored.client_for(next(name for name in restored.numbers if name.startswith("applicant")))
+    assert len((await applicant.get("/api/intake/v1/accounts/me/security"))["limited_to"]) == 1
+
+
+@EARLY_RELEASES
 async def test_security_log_shows_the_grants_from_before_the_upgrade(restored: RestoredInstallation) -> None:
     for service in ("intake", "commission"):
         await copy_expired_security_entries(restored.home, service)
