@@ -28,7 +28,10 @@ def does_commission_make_final_decision(case: Case) -> bool:
 
 
 async def record_calculation_of_item(work: UnitOfWork, sitting: Sitting, case: Case, at: datetime) -> None:
-    """Keep what a refusal rests on, so that a corrected figure can open its review. That needs no explanation."""
+    """Store the calculation of a final refusal, so that a corrected figure can open its review.
+
+    The explanation's lines are left out, because the review does not read them and an event's size is limited.
+    """
     item = sitting.items[case.application]
     is_final_refusal = (item.is_refused or item.is_excluded) and does_commission_make_final_decision(case)
     if is_final_refusal and sitting.pending_events and (used := await calculate_for_refusal(work, case, at)):

@@ -119,7 +119,10 @@ async def _limit_password(work: UnitOfWork, account: Account, password: CounterP
 
 
 async def _list_offices_of_clerk(work: UnitOfWork, source: EventRow) -> tuple[str, ...]:
-    """A newcomer's code named no case. Only the provider issued a later code."""
+    """Return the office that printed the receipt, or the provider for a code that was issued later in that case.
+
+    A newcomer's code names no case, so the result is then the offices at which its clerk worked.
+    """
     if application := from_json(source.data).get("application"):
         case = await load_case(work, application)
         return (
