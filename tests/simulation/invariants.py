@@ -210,6 +210,7 @@ async def _compare_with_model(player: Player, chain: Chain, is_final: bool) -> N
         "received": received,
         "owed": sum(audited.owed for audited in chain) + sum(Decimal(share["owed"]) for share in shares),
         "due": sum(Decimal(benefit["due"]) for benefit in benefits) if is_payable else None,
+        "due_again": sum(Decimal(audited.contract["due"]) for audited in chain if audited.contract),
         "withheld": sum(Decimal(order["sum"]) for order in orders if order["is_withheld"]),
         "is_under_review": any(audited.known.id in str(reviews) for audited in chain),
         "is_provisional": any(_has_provisional_month(audited) for audited in chain),

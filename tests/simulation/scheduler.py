@@ -32,7 +32,7 @@ from tests.simulation.time_limits import (
 )
 from tests.simulation.typed_fields import choose_typed_answers
 from tests.simulation.undoing import UNDOING_COMMANDS
-from tests.simulation.world import LAST_DAY, KnownCase
+from tests.simulation.world import HORIZON, LAST_DAY, KnownCase
 
 KIND_WEIGHTS = {"direct": 10, "benefit": 1, "list": 2, "competition": 3, "grant": 1}
 MOVE_WEIGHTS = {
@@ -123,6 +123,11 @@ class Scheduler:
 
     async def choose_moves(self) -> AsyncIterator[Choice]:
         """Yield moves until enough commands were accepted. The caller makes each before it asks for the next."""
+        async for move, offer in self._choose_history():
+            if move.do != "wait" or move.enter["days"] <= (HORIZON - self.world.today).days:
+                yield move, offer
+
+    async def _choose_history(self) -> AsyncIterator[Choice]:
         for policy in POLICIES:
             if self.random.random() < 0.2:
                 yield Move("policy", enter={policy: True}), None

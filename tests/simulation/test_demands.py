@@ -8,6 +8,7 @@ import pytest
 
 from shared.case.obligations.grant import get_earlier_obligations
 from tests.simulation.ending import Ending
+from tests.simulation.history import load_history
 from tests.simulation.inspection import verify_installation
 from tests.simulation.invariants import audit
 from tests.simulation.moves import Move
@@ -303,3 +304,24 @@ async def test_voluntary_return_waits_until_a_successors_decision_is_final(offic
     await grant.do("notify", "notification A2")
     await grant.do("record-voluntary-return", "benefit A2", sum="100")
     await audit(grant.player)
+
+
+async def test_debt_under_a_successors_contract_is_not_set_off_against_a_returned_payment(office: Office) -> None:
+    """The successor raises 150,000 to 180,000. The payee must end with that less the demand of 20,000."""
+    moves = load_history("complainant-gets-the-proposed-sum")
+    again = [replace(move, at=f"{move.at}2", item=move.item and "A2") for move in moves[6:18]]
+    grant = await Grant.start(office, moves + again)
+    assert await grant.player.play(Move("bank", nth=0, enter={"outcome": "returned"}))
+    await grant.do("record-contract-payment", "commission A2")
+    await grant.do("intend-demand", "intake A2", sum="20000")
+    await grant.do("record-voluntary-contract-return", "commission A2", sum="300")
+    await grant.do("waive-hearing", "intake A2", "applicant")
+    await grant.do("demand-repayment", "intake A2")
+    [chain] = await audit(grant.player)
+    assert [(Decimal(case.contract["due"]), case.owed) for case in chain] == [(150_000, 0), (0, 19_700)]
+
+    await Ending(grant.player).finish()
+    assert grant.player.bank.received["A"] == 180_000 - 300
+    await grant.do("record-contract-repayment", "commission A2", sum="19700")
+    [chain] = await audit(grant.player, is_final=True)
+    assert (grant.player.bank.received["A"], [case.owed for case in chain]) == (160_000, [0, 0])

@@ -20,7 +20,9 @@ from tests.support.law_today import ALMATY
 
 PAYMENTS = f"{COMMISSION}/payments/{PROVIDER}"
 LAST_DAY = date(2027, 6, 1)
-"""Random moves let no more time pass after this day, so that a history ends within its two budget years."""
+"""Random moves begin no long wait after this day, so that a history ends within its two budget years."""
+HORIZON = date(2027, 9, 30)
+"""No wait passes this day, even in a story that has begun. A later application's four months would reach into 2028."""
 NAME_PATTERN = re.compile(r"(person|firm|account|day)([-+]\d+)")
 
 

@@ -62,12 +62,15 @@ def check_benefit(ledger: Ledger, shown: Fact) -> None:
 
 
 def check_contract(ledger: Ledger, shown: Fact) -> None:
-    """The bank pays an order at once, but the office counts a withheld one only when it learns the outcome."""
+    """The bank pays an order at once, but the office counts a withheld one only when it learns the outcome.
+
+    Each contract has its own balance, so what is due again under one does not settle the debt under another.
+    """
     chain = ledger.get_chain(shown)
     _require_sum(shown, "signed", chain.granted.total())
     _check_demands(chain, shown)
     excess = shown.body["received"] - chain.retained.total()
-    owed = max(excess - shown.body["written_off"], ZERO)
+    owed = max(excess + shown.body["due_again"] - shown.body["written_off"], ZERO)
     if shown.body["is_final"] or not owed - shown.body["withheld"] <= shown.body["owed"] <= owed:
         _require_sum(shown, "owed", owed)
     require(excess >= 0 or not shown.body["is_final"], "not-paid-in-full", f"{shown.case} still lacks {-excess}")
