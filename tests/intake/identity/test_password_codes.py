@@ -1,5 +1,6 @@
 """Tests of the one-time codes with which users set a password that no one else knows."""
 
+from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 from typing import Any
@@ -8,9 +9,12 @@ from uuid import UUID, uuid4
 import pytest
 from httpx import Response
 
+from services.intake.identity.account import old_passwords
 from services.intake.identity.account.domain import Account
 from services.intake.identity.account.handlers import open_account_by_certificate
 from services.intake.main import update_accounts_of_earlier_releases
+from shared.eds.notary import SignatureVerifier
+from shared.eds.trust import raise_ocsp_unavailable
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import verify_token
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
@@ -252,6 +256,24 @@ class TestPasswordFromBeforeVersionOne:
             True,
             False,
         ]
+
+    async def test_scope_keeps_the_latest_applications_including_one_that_awaits_its_registration(
+        self, counter: IntakeClient, visitor: OnlineApplicant, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        monkeypatch.setattr(old_passwords, "MAX_APPLICATIONS_IN_SCOPE", 2)
+        trust = replace(visitor.authority.trust_configuration, query_ocsp=raise_ocsp_unavailable)
+        counter.app.state.notary = SignatureVerifier(trust)
+        visitor.token = (await log_in(counter, password=CHOSEN_PASSWORD)).json()["token"]
+        drafts = []
+        for signer in (None, None, IIN):
+            assert (await (await (await visitor.start_draft()).fill_draft()).file_draft(signer_iin=signer)).is_success
+            drafts.append(UUID(visitor.draft))
+            if not signer:  # An open case would bar the next application.
+                await visitor.post_ok(f"/applications/{visitor.draft}/withdrawal", {})
+        assert (await visitor.get_draft())["handed_in"]
+        await update_accounts_of_earlier_releases(counter.node)
+        token = (await log_in(counter, password=CHOSEN_PASSWORD)).json()["token"]
+        assert verify_token(counter.key.public_key(), token).counter_scope.applications == tuple(drafts[1:])
 
     @pytest.mark.parametrize("by_code", [True, False])
     async def test_password_that_the_operator_replaced_stays_unlimited(
