@@ -367,13 +367,16 @@ async def test_corrected_ground_stores_the_calculation_of_that_moment(office: Co
     assert (await office.load_case(sitting.loser)).standing_vote.calculation.grounds == ("dated",)
 
 
-async def enter_mci(sitting: HeldSitting, tenge: str) -> None:
+async def enter_mci(sitting: HeldSitting, tenge: str, since: date = date(2026, 1, 1)) -> None:
     office = sitting.office
-    figure = FigureSet(happened_at=office.clock.at, figure="mci", since=date(2026, 1, 1), tenge=tenge, source="-")
+    figure = FigureSet(happened_at=office.clock.at, figure="mci", since=since, tenge=tenge, source="-")
     await office.deliver_event("intake", f"figures:{(await office.load_case(sitting.loser)).edition.act.code}", figure)
 
 
-async def test_refusal_without_a_hearing_is_reviewed_when_its_figure_is_corrected(office: CommissionDriver) -> None:
+@pytest.mark.parametrize("is_reworded", [False, True])
+async def test_refusal_without_a_hearing_is_reviewed_when_its_figure_is_corrected(
+    office: CommissionDriver, is_reworded: bool
+) -> None:
     """The MCI of 2026 is 4,325 tenge, so the ground holds until the figure is corrected to 5,000."""
     sitting = await hold_sitting_with_condition(office, "mci < 4500", act=f"act-{uuid4().hex[:8]}")
     rows = [
@@ -381,6 +384,10 @@ async def test_refusal_without_a_hearing_is_reviewed_when_its_figure_is_correcte
         for application, ground in ((sitting.loser, "dated"), (sitting.winner, GROUND))
     ]
     await office.post_ok(FARIDA, f"{sitting.path}/results", present=MEMBERS, items=rows)
+    if is_reworded:  # The day of this correction has another MCI, which the body did not use.
+        await enter_mci(sitting, "4400.00", since=date(2026, 3, 20))
+        sitting.move_clock("20 10:00")
+        await office.post_ok(FARIDA, f"{sitting.path}/corrections/{sitting.loser}/reasons", reasons="New", reason="-")
     await office.sign_and_approve_protocol(sitting.id)
     for application in (sitting.loser, sitting.winner):
         await office.notify_applicant(application, "refused")

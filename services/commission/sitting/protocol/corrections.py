@@ -1,5 +1,7 @@
 """Command handlers with which the secretary corrects a sitting's record, until the protocol is approved."""
 
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
@@ -19,6 +21,7 @@ from services.commission.sitting.commands import (
 from services.commission.sitting.competition.handlers import recalculate_ranking_and_save_sitting
 from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
 from services.commission.sitting.grounds import record_calculation_of_item
+from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.withdrawal import take_case_off_agenda
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests
@@ -80,8 +83,10 @@ async def correct_vote(
 ) -> str:
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     reasons = sitting.as_personal_data(application, command.reasons) if command.reasons else None
-    sitting.correct_vote(application, command.member, command.choice, command.reason, work.now, reasons, command.ground)
-    await record_calculation_of_item(work, sitting, await load_case(work, application), work.now)
+    async with _recalculate_changed_refusal(work, sitting, application):
+        sitting.correct_vote(
+            application, command.member, command.choice, command.reason, work.now, reasons, command.ground
+        )
     await require_benefit_proposed_for_granted_items(work, sitting, [application])
     work.save_aggregate(sitting)
     await check_decisions_and_apply_their_effects(work, issuer, sitting, [application], work.now)
@@ -101,11 +106,21 @@ async def correct_decision_reasons(
 ) -> str:
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     reasons = sitting.as_personal_data(application, command.reasons)
-    sitting.correct_decision_reasons(application, reasons, command.reason, work.now, command.ground)
-    await record_calculation_of_item(work, sitting, await load_case(work, application), work.now)
+    async with _recalculate_changed_refusal(work, sitting, application):
+        sitting.correct_decision_reasons(application, reasons, command.reason, work.now, command.ground)
     work.save_aggregate(sitting)
     await check_decisions_and_apply_their_effects(work, issuer, sitting, [application], work.now)
     return str(sitting_id)
+
+
+@asynccontextmanager
+async def _recalculate_changed_refusal(work: UnitOfWork, sitting: Sitting, application: UUID) -> AsyncIterator[None]:
+    """A correction that leaves the outcome and the ground keeps the figures on which the body voted."""
+    item = sitting.items.get(application)
+    before = item and (item.is_refused, item.ground)
+    yield
+    if item and (item.is_refused, item.ground) != before:
+        await record_calculation_of_item(work, sitting, await load_case(work, application), work.now)
 
 
 @router.command(
