@@ -75,6 +75,7 @@ async def audit(player: Player, is_final: bool = False) -> list[Chain]:
     for audited in cases:
         await _check_sitting_agrees(world, audited)
         _check_cabinet_agrees(audited)
+        _check_due_under_contract(audited, is_final)
         if player.mail.state or is_final:
             await check_deliveries(player.notices, audited.known)
     for chain in chains:
@@ -171,6 +172,12 @@ def _check_cabinet_agrees(audited: AuditedCase) -> None:
         seen = (given["owed"], given["returned"], bool(given["stopped"]))
         true = (benefit["owed"], benefit["returned"], bool(benefit["stopped"]))
         require(seen == true, "cabinet-disagrees", f"{name} shows owed, repaid and stopped as {seen} instead of {true}")
+
+
+def _check_due_under_contract(audited: AuditedCase, is_final: bool) -> None:
+    """The model checks what is owed less what is due, so the two must not be able to hide each other."""
+    if audited.contract and (due := Decimal(audited.contract["due"])):
+        require(not (audited.owed or is_final), "wrong-due", f"{audited.known.name} has {due} due")
 
 
 def _check_chain_stops_as_a_whole(chain: Chain) -> None:
