@@ -490,8 +490,8 @@ class CabinetAccessChanged(PublicFact):
     """An account's holder can now log in to the cabinet, or can now read other cases there than before.
 
     The event's `subject` is the account's id. `counter_scope` is set if the holder has only a password from a counter,
-    which opens the cases of some offices. If that password is from before 1.0, `limited_contacts` counts the latest
-    `ContactGiven` events that followed it. Those that the holder entered get the same scope.
+    which opens the cases of some offices. The holder's last `limited_contacts` events `ContactGiven` without a scope
+    get that scope too, because they were entered with a counter's password from before 1.0.
     """
 
     counter_scope: CounterScope | None = None

@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 from pydantic_core import from_json
 
-from shared.contracts.counter_scope import CounterScope
 from shared.contracts.intake import AccountChanged, CabinetAccessChanged, ContactGiven
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -34,11 +33,10 @@ def list_trusted_contact_details(work: UnitOfWork, rows: Iterable[EventRow]) -> 
             contacts = [entry for entry in contacts if entry.contact.counter_scope is None]
         elif row.type == CabinetAccessChanged.name():
             access = work.parse_event(CabinetAccessChanged, row)
-            if count := access.limited_contacts:
-                contacts[-count:] = [_limit(entry, access.counter_scope) for entry in contacts[-count:]]
+            unlimited = [
+                index for index, entry in enumerate(contacts) if entry.by_holder and not entry.contact.counter_scope
+            ]
+            for index in unlimited[::-1][: access.limited_contacts]:
+                limited = contacts[index].contact.model_copy(update={"counter_scope": access.counter_scope})
+                contacts[index] = contacts[index]._replace(contact=limited)
     return contacts
-
-
-def _limit(entry: AccountContact, scope: CounterScope | None) -> AccountContact:
-    limited = entry.contact.model_copy(update={"counter_scope": scope})
-    return entry._replace(contact=limited) if entry.by_holder else entry

@@ -275,6 +275,14 @@ class TestPasswordFromBeforeVersionOne:
         token = (await log_in(counter, password=CHOSEN_PASSWORD)).json()["token"]
         assert verify_token(counter.key.public_key(), token).counter_scope.applications == tuple(drafts[1:])
 
+    async def test_address_that_the_operator_entered_is_hidden_from_it(self, counter: IntakeClient) -> None:
+        account = (await log_in(counter, password=CHOSEN_PASSWORD)).json()["account"]
+        contact = {"email": "holder@example.kz", "language": "en"}
+        assert (await counter.post(f"/accounts/{account}/contact", contact, Role.OPERATOR)).is_success
+        await update_accounts_of_earlier_releases(counter.node)
+        headers = {"Authorization": f"Bearer {(await log_in(counter, password=CHOSEN_PASSWORD)).json()['token']}"}
+        assert (await counter.client.get(f"{PREFIX}/accounts/me", headers=headers)).json()["email"] is None
+
     @pytest.mark.parametrize("by_code", [True, False])
     async def test_password_that_the_operator_replaced_stays_unlimited(
         self, counter: IntakeClient, by_code: bool

@@ -395,26 +395,33 @@ class TestPasswordFromBeforeVersionOne:
 
         monkeypatch.setattr(redeeming, "_store_password_set_with_clerk_code", store)
 
-    async def test_next_start_limits_it_and_its_address_to_the_clerks_office(
-        self, installation: Installation, newcomer: Citizen
+    @pytest.mark.parametrize("is_replaced_after_1_0", [False, True])
+    async def test_next_start_limits_it_and_every_such_address_to_the_clerks_office(
+        self,
+        installation: Installation,
+        newcomer: Citizen,
+        monkeypatch: pytest.MonkeyPatch,
+        is_replaced_after_1_0: bool,
     ) -> None:
         filing, elsewhere = await newcomer.register_in_karaganda(), str(newcomer.sozak.application)
-        await newcomer.enter_receipt_code(await get_receipt(filing), NEW_PASSWORD)
-        contact = {"email": OWN_ADDRESS, "language": "en"}
-        await (await newcomer.log_in(NEW_PASSWORD)).command(f"{INTAKE}/accounts/me/contact", contact)
-        receipt = await give_code(filing)
-        await run_offer(filing, "head", "confirm-code")
-        await newcomer.enter_receipt_code(receipt, CLERKS_PASSWORD)
+        await newcomer.enter_receipt_code(await get_receipt(filing), CLERKS_PASSWORD)
         clerk = await newcomer.log_in(CLERKS_PASSWORD)
         await clerk.command(f"{INTAKE}/accounts/me/contact", {"email": "diverted@example.kz", "language": "en"})
         assert await list_cases(clerk) == {filing.id, elsewhere}
+        if is_replaced_after_1_0:
+            monkeypatch.undo()
+        receipt = await give_code(filing)
+        await run_offer(filing, "head", "confirm-code")
+        await newcomer.enter_receipt_code(receipt, NEW_PASSWORD)
+        contact = {"email": OWN_ADDRESS, "language": "en"}
+        await (await newcomer.log_in(NEW_PASSWORD)).command(f"{INTAKE}/accounts/me/contact", contact)
 
         for _ in range(2):
             await update_accounts_of_earlier_releases(installation.system.nodes["intake"])
         await installation.wait_until_consistent(filing.account)
-        assert await list_cases(await newcomer.log_in(CLERKS_PASSWORD)) == {filing.id}
+        assert await list_cases(await newcomer.log_in(NEW_PASSWORD)) == {filing.id}
         work = await installation.system.nodes["notification"].begin_unit_of_work()
         cases = [await load_case(work, application) for application in (filing.id, elsewhere)]
         addresses = [(await load_applicant_contact(work, case)).email for case in cases]
-        assert addresses == ["diverted@example.kz", OWN_ADDRESS]
+        assert addresses == [OWN_ADDRESS, cases[1].registered.applicant.email.text]
         assert [await can_notify_applicant_online(work, case) for case in cases] == [True, False]

@@ -74,7 +74,7 @@ class Account(Aggregate):
         counter_scope: CounterScope | None = None
 
     class CounterPasswordLimited(Aggregate.Event):
-        """A password that was set with a clerk's code before 1.0 got its scope, as did the last `contacts` addresses."""
+        """The password and the last `contacts` unlimited addresses got this scope, after a clerk's code before 1.0."""
 
         counter_scope: CounterScope
         contacts: int
@@ -167,7 +167,7 @@ class Account(Aggregate):
         self.email: Personal | None = None
         self.former_email: Personal | None = None
         self.email_scope: CounterScope | None = None
-        self.unlimited_email: Personal | None = None
+        self.unlimited_emails: tuple[Personal, ...] = ()
         self.contact_language: Language | None = None
         self.grants: tuple[AccountRoleGrant, ...] = ()
         self.applications: tuple[UUID, ...] = ()
@@ -259,7 +259,8 @@ class Account(Aggregate):
     def limit_counter_password(self, counter_scope: CounterScope, contacts: int) -> None:
         self.identified_by, self.counter_scope = IdentifiedBy.COUNTER, counter_scope
         if contacts:
-            self.email_scope, self.unlimited_email = counter_scope, self.former_email if contacts == 1 else None
+            self.email_scope = self.email_scope or counter_scope
+            self.unlimited_emails = self.unlimited_emails[:-contacts]
 
     def add_offices_to_password(self, offices: tuple[str, ...], application: UUID | None) -> None:
         """Let the account's password open the cases of more offices, because their clerk has also identified the holder.
@@ -475,7 +476,7 @@ class Account(Aggregate):
         self.former_email, self.email, self.email_scope = self.email, email, counter_scope
         self.contact_language = self.language = language
         if counter_scope is None:
-            self.unlimited_email = email
+            self.unlimited_emails += (email,)
 
     @event(PasswordSet)
     def _apply_password_set(
@@ -508,7 +509,8 @@ class Account(Aggregate):
     def _apply_counter_password_voided(self) -> None:
         self.passwordless_credential = uuid5(self.passwordless_credential, "voided")  # old sessions stay invalid
         self.credential = self.identified_by = self.counter_scope = None
-        self.email, self.email_scope = self.unlimited_email, None
+        self.email = self.unlimited_emails[-1] if self.unlimited_emails else None
+        self.email_scope = None
 
     @event(PasswordCodeCancelled)
     def _apply_password_code_cancelled(self) -> None:

@@ -4,7 +4,7 @@ Their events do not say where a password came from, so that is read from the eve
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from uuid import UUID, uuid4
 
 from pydantic_core import from_json
@@ -26,10 +26,14 @@ MAX_APPLICATIONS_IN_SCOPE = 30
 """The scope is part of the access token, which must fit into a cookie."""
 UNLIMITED_ACCOUNTS_SQL = """select distinct stream from events activated
   where type = 'account.claimed' and stream > $1 and (
-    select type = 'account.password-set' and data::jsonb ->> 'counter_scope' is null
-      and coalesce(data::jsonb ->> 'identified_by', 'counter') = 'counter'
-    from events where stream = activated.stream
-      and type in ('account.password-set', 'account.password-limited', 'account.password-voided', 'account.erased')
+    select type = 'account.password-set' from events where stream = activated.stream and (
+      type in ('account.password-limited', 'account.erased')
+      or type = 'account.password-set' and data::jsonb ->> 'counter_scope' is null
+        and coalesce(data::jsonb ->> 'identified_by', 'counter') = 'counter'
+    ) order by version desc limit 1
+  ) and (
+    select type = 'account.password-set' and coalesce(data::jsonb ->> 'identified_by', 'counter') = 'counter'
+    from events where stream = activated.stream and type in ('account.password-set', 'account.password-voided')
     order by version desc limit 1
   ) order by stream limit 200"""
 OFFICES_OF_CLERK_SQL = """select office from (
@@ -43,43 +47,51 @@ OFFICES_OF_CLERK_SQL = """select office from (
 
 @dataclass
 class CounterPassword:
-    """`source` is the event of the receipt or of the clerk's code. The other fields say what was entered since."""
+    """`source` is the event of the receipt or of the clerk's code, and `applications` were filed since.
+
+    `contacts` counts the holder's latest unlimited addresses that were entered with this or an earlier counter's
+    password. The last `newest_contacts` of them came after any address that the operator entered.
+    """
 
     source: EventRow
     contacts: int = 0
+    newest_contacts: int = 0
     applications: list[UUID] = field(default_factory=list)
 
 
 async def limit_old_counter_passwords(work: UnitOfWork, after_stream: str) -> str:
     """Limit one batch to the clerk's office, and return its last stream, or an empty string if there was nothing left.
 
+    A password that has replaced an old one has its scope already, and passes it to the old one's addresses.
     An official's password is cancelled, as the first role does today, unless they have changed it. An operator's is
     left alone, because there may be nobody to issue a new code.
     """
     streams = [row["stream"] for row in await work.store.pool.fetch(UNLIMITED_ACCOUNTS_SQL, after_stream)]
     await work.prefetch_events((), streams)
+    submitted = await list_ids_of_submitted_unfiled_drafts(work.store.pool) if streams else []
     for stream in streams:
         account = await work.load_aggregate(Account, stream)
         roles = account.official_roles
-        if (
-            account.counter_scope
-            or Role.OPERATOR in roles
-            or (roles and account.identified_by is not IdentifiedBy.COUNTER)
-        ):
+        if Role.OPERATOR in roles or (roles and account.identified_by is not IdentifiedBy.COUNTER):
             continue
-        if password := find_counter_password(await work.store.read_stream(stream)):
-            await _limit_password(work, account, password)
+        if password := find_counter_password(await work.store.read_stream(stream), account.account):
+            drafts = [draft for draft, holder in submitted if holder == account.account]
+            scope = account.counter_scope or await _build_scope(work, password, drafts)
+            await _limit_password(work, account, password, scope)
     return streams[-1] if streams else ""
 
 
-def find_counter_password(rows: Iterable[EventRow]) -> CounterPassword | None:
+def find_counter_password(rows: Iterable[EventRow], holder: UUID) -> CounterPassword | None:
     """Return the account's current password if it was chosen with a clerk's code, or changed from such a one."""
     password = code = receipt = None
     has_password = False
+    contacts = newest_contacts = 0
     for row in rows:
         data, author = from_json(row.data), from_json(row.meta)
         match row.type:
-            case "account.opened-anew" | "account.password-voided":
+            case "account.opened-anew":
+                password, has_password, contacts, newest_contacts = None, False, 0, 0
+            case "account.password-voided":
                 password, has_password = None, False
             case "account.password-code-given":
                 code = row if data.get("application") or data.get("first") else None
@@ -90,15 +102,21 @@ def find_counter_password(rows: Iterable[EventRow]) -> CounterPassword | None:
                 elif author["role"] == Role.OPERATOR:
                     password = None
                 has_password = True
-            case "account.contact-given" if password:
-                password.contacts += 1
+            case "account.contact-given" if not data.get("counter_scope"):
+                if author.get("account") != str(holder):
+                    newest_contacts = 0
+                elif password:
+                    contacts += 1
+                    newest_contacts += 1
+                else:
+                    contacts = newest_contacts = 0
             case "account.applied" if password:
                 password.applications.append(UUID(data["application"]))
         receipt = row if row.type == "account.claimed" and data.get("application") and not has_password else None
-    return password
+    return password and replace(password, contacts=contacts, newest_contacts=newest_contacts)
 
 
-async def _limit_password(work: UnitOfWork, account: Account, password: CounterPassword) -> None:
+async def _build_scope(work: UnitOfWork, password: CounterPassword, submitted_drafts: list[UUID]) -> CounterScope:
     scope = CounterScope(offices=await _list_offices_of_clerk(work, password.source), key=uuid4())
     cases = [await load_case(work, application) for application in password.applications]
     online = [
@@ -106,10 +124,11 @@ async def _limit_password(work: UnitOfWork, account: Account, password: CounterP
         for case in cases
         if case.registered.channel == "portal" and not is_case_within_login_scope(case, scope)
     ]
-    submitted = await list_ids_of_submitted_unfiled_drafts(work.store.pool)
-    online += [draft for draft, holder in submitted if holder == account.account]
-    scope = scope.model_copy(update={"applications": tuple(online[-MAX_APPLICATIONS_IN_SCOPE:])})
-    account.limit_counter_password(scope, password.contacts)
+    return scope.model_copy(update={"applications": (*online, *submitted_drafts)[-MAX_APPLICATIONS_IN_SCOPE:]})
+
+
+async def _limit_password(work: UnitOfWork, account: Account, password: CounterPassword, scope: CounterScope) -> None:
+    account.limit_counter_password(scope, password.newest_contacts)
     await work.load_stream_version_before_append(str(account.account))
     event = CabinetAccessChanged(happened_at=work.now, counter_scope=scope, limited_contacts=password.contacts)
     work.record_integration_event(str(account.account), event)
