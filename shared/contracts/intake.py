@@ -490,12 +490,20 @@ class CabinetAccessChanged(PublicFact):
     """An account's holder can now log in to the cabinet, or can now read other cases there than before.
 
     The event's `subject` is the account's id. `counter_scope` is set if the holder has only a password from a counter,
-    which opens the cases of some offices. The holder's last `limited_contacts` events `ContactGiven` without a scope
-    get that scope too, because they were entered with a counter's password from before 1.0.
+    which opens the cases of some offices.
     """
 
     counter_scope: CounterScope | None = None
-    limited_contacts: int = 0
+
+
+class ContactsLimited(PublicFact):
+    """An account's addresses that were entered with a counter's password before 1.0 got the scope of that password.
+
+    The event's `subject` is the account's id. `scopes` has an entry for each of its `ContactGiven` events without a
+    scope, oldest first. Null leaves that address as it is, and a scope without offices cancels it.
+    """
+
+    scopes: tuple[CounterScope | None, ...]
 
 
 class Office(Contract):

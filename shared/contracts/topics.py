@@ -87,6 +87,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         intake.ContactGiven,
         intake.AccountChanged,
         intake.CabinetAccessChanged,
+        intake.ContactsLimited,
         intake.OfficialNamed,
         kept_sums.GrantedSumsKept,
         intake.ApplicantErased,

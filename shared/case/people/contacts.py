@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from pydantic_core import from_json
 
-from shared.contracts.intake import AccountChanged, CabinetAccessChanged, ContactGiven
+from shared.contracts.intake import AccountChanged, ContactGiven, ContactsLimited
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 
@@ -31,12 +31,18 @@ def list_trusted_contact_details(work: UnitOfWork, rows: Iterable[EventRow]) -> 
             contacts.append(AccountContact(contact, by_holder))
         elif row.type == AccountChanged.name() and work.parse_event(AccountChanged, row).change == "password-voided":
             contacts = [entry for entry in contacts if entry.contact.counter_scope is None]
-        elif row.type == CabinetAccessChanged.name():
-            access = work.parse_event(CabinetAccessChanged, row)
-            unlimited = [
-                index for index, entry in enumerate(contacts) if entry.by_holder and not entry.contact.counter_scope
-            ]
-            for index in unlimited[::-1][: access.limited_contacts]:
-                limited = contacts[index].contact.model_copy(update={"counter_scope": access.counter_scope})
-                contacts[index] = contacts[index]._replace(contact=limited)
+        elif row.type == ContactsLimited.name():
+            contacts = _limit_contacts(contacts, work.parse_event(ContactsLimited, row))
     return contacts
+
+
+def _limit_contacts(contacts: list[AccountContact], event: ContactsLimited) -> list[AccountContact]:
+    scopes = iter(event.scopes)
+    kept = []
+    for contact, by_holder in contacts:
+        scope = None if contact.counter_scope else next(scopes, None)
+        if scope is None:
+            kept.append(AccountContact(contact, by_holder))
+        elif scope.offices:
+            kept.append(AccountContact(contact.model_copy(update={"counter_scope": scope}), by_holder))
+    return kept

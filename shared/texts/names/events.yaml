@@ -152,6 +152,7 @@ PeopleRecalculated: {kk: Тізімдегі адамдарға айырма ес
 ListPaid: {kk: Тізім төлеуге берілді, ru: Список передан к выплате, en: The list was sent for payment}
 FigureSet: {kk: Есептік көрсеткіш енгізілді, ru: Внесён расчётный показатель, en: A figure was entered}
 CabinetAccessChanged: {kk: Кабинетке қолжетімділік өзгерді, ru: Изменился доступ к кабинету, en: Access to the cabinet changed}
+ContactsLimited: {kk: Хаттар мекенжайларының қолданылуы шектелді, ru: Ограничено использование адресов для писем, en: The use of e-mail addresses was limited}
 PolicySet: {kk: Бақылау ережесі қосылды немесе өшірілді, ru: Правило контроля включено или выключено, en: A policy was switched on or off}
 ActPapersPublished: {kk: Актінің өз құжат үлгілері жарияланды, ru: Опубликованы собственные шаблоны акта, en: An act's own document templates were published}
 NewWorkDelivered: {kk: Лауазымды тұлғаға жаңа жұмыс туралы хат жіберілді, ru: Должностному лицу отправлено письмо о новых делах, en: An official was e-mailed about new work}

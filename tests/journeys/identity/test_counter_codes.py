@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import httpx
 import pytest
@@ -16,8 +16,11 @@ from reglament.demo.login import log_in_with_certificate
 from reglament.demo.online_filing import fill_draft_application
 from reglament.demo.people import DEMO_PASSWORD
 from services.intake.identity.account import redeeming
+from services.intake.identity.account.accounts import load_account_by_id
 from services.intake.identity.account.domain import Account
 from services.intake.identity.account.handlers import store_password
+from services.intake.identity.account.notices import save_account
+from services.intake.identity.account.password_codes import IdentifiedBy
 from services.intake.main import update_accounts_of_earlier_releases
 from services.notification.account_notices import mails
 from services.notification.account_notices.projections import ACCOUNT_MAIL_PROJECTION
@@ -27,8 +30,9 @@ from services.notification.mail.pending import PendingMail
 from services.notification.settings import MailSettings
 from shared.case.loading import load_case
 from shared.case.people.notice_channels import can_notify_applicant_online
+from shared.contracts.counter_scope import CounterScope
 from shared.identity.roles import AccountRoleGrant, Role
-from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
@@ -388,40 +392,88 @@ async def test_holder_is_told_when_the_operator_sets_address_and_password(
 
 
 class TestPasswordFromBeforeVersionOne:
-    @pytest.fixture(autouse=True)
-    def old_release(self, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Karaganda's clerk has used the receipt, and entered an address that the applicant's case in Sozak now uses too."""
+
+    DIVERTED = "diverted@example.kz"
+
+    @pytest.fixture
+    async def filing(self, newcomer: Citizen, monkeypatch: pytest.MonkeyPatch) -> ApplicationDriver:
         async def store(work: UnitOfWork, account: Account, password: str, _: tuple[str, ...]) -> None:
             await store_password(work, account, password, None)
 
         monkeypatch.setattr(redeeming, "_store_password_set_with_clerk_code", store)
-
-    @pytest.mark.parametrize("is_replaced_after_1_0", [False, True])
-    async def test_next_start_limits_it_and_every_such_address_to_the_clerks_office(
-        self,
-        installation: Installation,
-        newcomer: Citizen,
-        monkeypatch: pytest.MonkeyPatch,
-        is_replaced_after_1_0: bool,
-    ) -> None:
-        filing, elsewhere = await newcomer.register_in_karaganda(), str(newcomer.sozak.application)
+        filing = await newcomer.register_in_karaganda()
         await newcomer.enter_receipt_code(await get_receipt(filing), CLERKS_PASSWORD)
         clerk = await newcomer.log_in(CLERKS_PASSWORD)
-        await clerk.command(f"{INTAKE}/accounts/me/contact", {"email": "diverted@example.kz", "language": "en"})
-        assert await list_cases(clerk) == {filing.id, elsewhere}
-        if is_replaced_after_1_0:
-            monkeypatch.undo()
-        receipt = await give_code(filing)
-        await run_offer(filing, "head", "confirm-code")
-        await newcomer.enter_receipt_code(receipt, NEW_PASSWORD)
-        contact = {"email": OWN_ADDRESS, "language": "en"}
-        await (await newcomer.log_in(NEW_PASSWORD)).command(f"{INTAKE}/accounts/me/contact", contact)
+        await clerk.command(f"{INTAKE}/accounts/me/contact", {"email": self.DIVERTED, "language": "en"})
+        assert await list_cases(clerk) == {filing.id, str(newcomer.sozak.application)}
+        return filing
 
+    async def restart_and_read_addresses(self, citizen: Citizen, filing: ApplicationDriver) -> list[str | None]:
+        """Return the addresses for Karaganda and Sozak. None stands for the one in the application."""
+        installation = citizen.installation
         for _ in range(2):
             await update_accounts_of_earlier_releases(installation.system.nodes["intake"])
         await installation.wait_until_consistent(filing.account)
-        assert await list_cases(await newcomer.log_in(NEW_PASSWORD)) == {filing.id}
         work = await installation.system.nodes["notification"].begin_unit_of_work()
-        cases = [await load_case(work, application) for application in (filing.id, elsewhere)]
+        cases = [await load_case(work, application) for application in (filing.id, citizen.sozak.application)]
         addresses = [(await load_applicant_contact(work, case)).email for case in cases]
-        assert addresses == [OWN_ADDRESS, cases[1].registered.applicant.email.text]
+        return [
+            None if one == case.registered.applicant.email.text else one
+            for one, case in zip(addresses, cases, strict=True)
+        ]
+
+    async def replace_password(self, citizen: Citizen, filing: ApplicationDriver) -> None:
+        receipt = await give_code(filing)
+        await run_offer(filing, "head", "confirm-code")
+        assert (await citizen.enter_receipt_code(receipt, NEW_PASSWORD)).is_success
+
+    @pytest.mark.parametrize("is_replaced_after_1_0", [False, True])
+    async def test_next_start_limits_it_and_every_such_address_to_the_clerks_office(
+        self, newcomer: Citizen, filing: ApplicationDriver, monkeypatch: pytest.MonkeyPatch, is_replaced_after_1_0: bool
+    ) -> None:
+        if is_replaced_after_1_0:
+            monkeypatch.undo()
+        await self.replace_password(newcomer, filing)
+        contact = {"email": OWN_ADDRESS, "language": "en"}
+        await (await newcomer.log_in(NEW_PASSWORD)).command(f"{INTAKE}/accounts/me/contact", contact)
+        assert await self.restart_and_read_addresses(newcomer, filing) == [OWN_ADDRESS, None]
+        assert await list_cases(await newcomer.log_in(NEW_PASSWORD)) == {filing.id}
+        work = await newcomer.installation.system.nodes["notification"].begin_unit_of_work()
+        cases = [await load_case(work, application) for application in (filing.id, newcomer.sozak.application)]
         assert [await can_notify_applicant_online(work, case) for case in cases] == [True, False]
+
+    async def test_address_keeps_its_own_office_when_another_office_replaces_the_password(
+        self, newcomer: Citizen, filing: ApplicationDriver
+    ) -> None:
+        async def replace_in_sozak(work: UnitOfWork) -> str:
+            account = await load_account_by_id(work, UUID(filing.account))
+            scope = CounterScope(offices=("sozak-social",), key=uuid4())
+            await store_password(work, account, NEW_PASSWORD, IdentifiedBy.COUNTER, scope)
+            await save_account(work, account)
+            return ""
+
+        await newcomer.installation.system.nodes["intake"].execute_command(replace_in_sozak, SYSTEM_ACTOR)
+        assert await self.restart_and_read_addresses(newcomer, filing) == [self.DIVERTED, None]
+        assert (await newcomer.get_own_account(NEW_PASSWORD))["email"] is None
+
+    async def test_address_is_cancelled_if_the_receipt_was_annulled(
+        self, newcomer: Citizen, filing: ApplicationDriver
+    ) -> None:
+        async def annul(work: UnitOfWork) -> str:
+            account = await load_account_by_id(work, UUID(filing.account))
+            account.disown_application(UUID(filing.id))
+            await save_account(work, account)
+            return ""
+
+        await newcomer.installation.system.nodes["intake"].execute_command(annul, SYSTEM_ACTOR)
+        assert await self.restart_and_read_addresses(newcomer, filing) == [None, None]
+        assert (await (await log_in_by_certificate(newcomer)).get(f"{INTAKE}/accounts/me"))["email"] is None
+
+    async def test_holder_who_got_full_access_keeps_the_address(
+        self, newcomer: Citizen, filing: ApplicationDriver, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        await log_in_by_certificate(newcomer)
+        monkeypatch.undo()
+        await self.replace_password(newcomer, filing)
+        assert await self.restart_and_read_addresses(newcomer, filing) == [self.DIVERTED] * 2

@@ -12,6 +12,7 @@ EVENTS_THAT_CHANGE_CABINET_ACCESS = (
     Account.AccountActivatedByHolder,
     Account.PasswordSet,
     Account.OfficesAddedToPassword,
+    Account.CounterPasswordLimited,
     Account.CounterPasswordVoided,
 )
 ACCOUNTS_MISSING_CABINET_ACCESS_EVENT_SQL = """

@@ -74,10 +74,10 @@ class Account(Aggregate):
         counter_scope: CounterScope | None = None
 
     class CounterPasswordLimited(Aggregate.Event):
-        """The password and the last `contacts` unlimited addresses got this scope, after a clerk's code before 1.0."""
+        """What was entered with a clerk's code before 1.0 got its scope. `contacts` is as in `ContactsLimited`."""
 
-        counter_scope: CounterScope
-        contacts: int
+        counter_scope: CounterScope | None
+        contacts: tuple[CounterScope | None, ...]
 
     class OfficesAddedToPassword(Aggregate.Event):
         """The current password now opens the cases of more offices, because the holder entered a code from their clerk."""
@@ -256,11 +256,21 @@ class Account(Aggregate):
         self._apply_password_set(credential, identified_by, scope)
 
     @event(CounterPasswordLimited)
-    def limit_counter_password(self, counter_scope: CounterScope, contacts: int) -> None:
-        self.identified_by, self.counter_scope = IdentifiedBy.COUNTER, counter_scope
-        if contacts:
-            self.email_scope = self.email_scope or counter_scope
-            self.unlimited_emails = self.unlimited_emails[:-contacts]
+    def limit_counter_password(
+        self, counter_scope: CounterScope | None, contacts: tuple[CounterScope | None, ...]
+    ) -> None:
+        if counter_scope:
+            self.identified_by, self.counter_scope = IdentifiedBy.COUNTER, counter_scope
+        emails = zip(self.unlimited_emails, contacts, strict=True)
+        self.unlimited_emails = tuple(email for email, scope in emails if scope is None)
+        if self.email_scope is None and contacts and (scope := contacts[-1]):
+            self.email_scope = scope
+            if not scope.offices:
+                self._restore_unlimited_email()
+
+    def _restore_unlimited_email(self) -> None:
+        self.email = self.unlimited_emails[-1] if self.unlimited_emails else None
+        self.email_scope = None
 
     def add_offices_to_password(self, offices: tuple[str, ...], application: UUID | None) -> None:
         """Let the account's password open the cases of more offices, because their clerk has also identified the holder.
@@ -509,8 +519,7 @@ class Account(Aggregate):
     def _apply_counter_password_voided(self) -> None:
         self.passwordless_credential = uuid5(self.passwordless_credential, "voided")  # old sessions stay invalid
         self.credential = self.identified_by = self.counter_scope = None
-        self.email = self.unlimited_emails[-1] if self.unlimited_emails else None
-        self.email_scope = None
+        self._restore_unlimited_email()
 
     @event(PasswordCodeCancelled)
     def _apply_password_code_cancelled(self) -> None:
