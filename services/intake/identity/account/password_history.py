@@ -51,8 +51,7 @@ def read_password_history(rows: Sequence[EventRow]) -> PasswordHistory:
                 history, holder, has_password = PasswordHistory(), data["account"], False
             case "account.password-voided":
                 has_password = False
-                later = (one.type for one in rows[index + 1 :] if one.type != "account.password-code-cancelled")
-                if next(later, None) == "account.disowned":
+                if _is_annulment_next(rows[index + 1 :]):
                     history.annul()
                 else:
                     history.grant_full_access()
@@ -74,3 +73,9 @@ def read_password_history(rows: Sequence[EventRow]) -> PasswordHistory:
                 history.current.applications.append(UUID(data["application"]))
         receipt = row if row.type == "account.claimed" and data.get("application") and not has_password else None
     return history
+
+
+def _is_annulment_next(rows: Sequence[EventRow]) -> bool:
+    """An annulment voids the password, cancels any open code, and then disowns the application."""
+    types = (row.type for row in rows if row.type != "account.password-code-cancelled")
+    return next(types, None) == "account.disowned"
