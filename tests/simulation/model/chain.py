@@ -1,12 +1,13 @@
 """One application with its successors: what it is entitled to, what is due and what it owes."""
 
 from collections import Counter
+from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import reduce
 from itertools import pairwise
-from operator import and_
+from operator import and_, or_
 from typing import NamedTuple
 
 from tests.simulation.model.law import (
@@ -30,6 +31,13 @@ class Change(NamedTuple):
     since: date
     before: "Decision"
     after: "Decision"
+
+    def is_reversed_by(self, later: "Change") -> bool:
+        """An ordinary recalculation from the same month undoes a reduction if it brings back the answers and the sums."""
+        is_family_back = not self.before.get_family(self.since).find_edits(later.after.get_family(self.since))
+        return (
+            later.since == self.since and is_family_back and not Counter(self.before.sums) - Counter(later.after.sums)
+        )
 
 
 @dataclass
@@ -64,6 +72,12 @@ class Decision:
 
     def get_family(self, slot: date) -> Family:
         return self.families[max(since for since in self.families if since <= slot)]
+
+    def iter_standing_changes(self) -> Iterator[str]:
+        changes = [own for own, *_ in self.changes.values()]
+        for index, key in enumerate(self.changes):
+            if not any(changes[index].is_reversed_by(later) for later in changes[index + 1 :]):
+                yield key
 
     def get_people(self, slot: date) -> set[str]:
         """A month that keeps a cancelled decision's sum keeps its people too."""
@@ -194,7 +208,10 @@ class Chain:
 
     @property
     def is_disputed(self) -> bool:
-        standing = {*self.stops, *(change for decision in self.decisions[-1:] for change in decision.changes)}
+        standing = {
+            *self.stops,
+            *(change for decision in self.decisions[-1:] for change in decision.iter_standing_changes()),
+        }
         standing.update(self.forfeits)
         return any(self.contested[complaint] & standing for complaint in self.pending_complaints) or bool(
             self.open_complaints
@@ -316,8 +333,19 @@ class Chain:
             movable |= (self._apply_stops(earlier.sums) & sent) - (Counter(earlier.sums) - cuts)
         if ONCE in self.granted:  # A one-time successor also counts what a month got twice.
             movable |= reduce(and_, map(self._find_spared, self.stops), sent)
-        moved = take(movable & excess, lacking.total())
-        return lacking - take(dict(sorted(lacking.items())), moved.total()), excess - moved
+        room = lacking + self._find_filled_by_debts(sent)
+        moved = take(movable & excess, room.total())
+        filled = take(dict(sorted(room.items())), moved.total())
+        return lacking - filled, excess - moved + (filled - lacking)
+
+    def _find_filled_by_debts(self, sent: Counter[date]) -> Counter[date]:
+        """What an earlier case sent beyond its decision fills a month only after the money that a successor moved."""
+        if len(self.decisions) < 2 or ONCE in self.granted:
+            return Counter()
+        earlier = self.decisions[:-1]
+        allowed = reduce(or_, (Counter(decision.sums) for decision in earlier))
+        beyond = sum((self._sum_sent_by(decision.case) for decision in earlier), Counter()) - allowed
+        return (sent & self.retained) - (sent - beyond)
 
     @property
     def excess(self) -> Counter[date]:
@@ -428,7 +456,9 @@ class Chain:
         return kept
 
     def _sum_sent_by(self, case: str) -> Counter[date]:
-        return sum((payment.kept for (payer, _), payment in self.payments.items() if payer == case), Counter())
+        """What the case withheld from a month counts as sent."""
+        payers = (case, f"{case} withheld")
+        return sum((payment.kept for (payer, _), payment in self.payments.items() if payer in payers), Counter())
 
     def recover(self, total: Decimal) -> None:
         """What is withheld counts as a repayment in the cases that owe it, oldest first."""

@@ -448,7 +448,7 @@ class Ledger:
                 debtor.recover(part.total())
                 withheld += part
         chain.offset += withheld.total()
-        chain.payments["withheld", len(chain.payments)] = Payment(today, withheld)
+        chain.payments[f"{chain.decisions[-1].case} withheld", len(chain.payments)] = Payment(today, withheld)
         return withheld + take(months - withheld, waiting)
 
     def return_payment(self, fact: Fact) -> None:
