@@ -71,8 +71,9 @@ async def test_containers_are_healthy_and_leave_no_litter(host):
     assert "gc" not in host.run("docker compose exec -T kafka ls /tmp/logs")
 
 
-async def test_killed_container_returns_and_nothing_is_lost(host, casework):
+async def test_killed_container_returns_and_nothing_is_lost(host, casework, monkeypatch):
     """Docker would not restart it after `docker kill`, which it takes for the operator's will."""
+    monkeypatch.setattr("reglament.client.client.PATIENCE", TEST_TIMEOUT_SECONDS)  # A step waits for the restart.
     restarts = host.list_containers()["intake-worker"]["RestartCount"]
     first = await play_case(host, casework)
     host.run("docker compose exec -T intake-worker bash -c 'kill -KILL -1'", may_fail=True)
