@@ -70,6 +70,8 @@ class Ending:
             if await self._settle_request() or await self._do_next_step(case) or await self._hand_over_notice():
                 continue
             if (waits := waits + 1) > MAX_WAITS_PER_CASE:
+                if await self._move_another_item_of_sitting(case):
+                    continue
                 break
             if waits % WAITS_BEFORE_CONVENING_AGAIN == 0:
                 await self._send_back_other_benefit(case)
@@ -91,6 +93,17 @@ class Ending:
                 return True
         for other in others:
             if await self._do(await self.progress.find_next_step(other, COMMANDS_BEFORE_SITTING)):
+                return True
+        return False
+
+    async def _move_another_item_of_sitting(self, case: KnownCase) -> bool:
+        """One applicant's objection holds up the protocol of all, until the body has answered it."""
+        for other in [other async for other in self._iter_unfinished_cases() if other is not case]:
+            if (
+                case.sitting
+                and other.sitting == case.sitting
+                and await self._do(await self.progress.find_next_step(other))
+            ):
                 return True
         return False
 
