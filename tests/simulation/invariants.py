@@ -181,7 +181,9 @@ def _check_due_under_contract(audited: AuditedCase, is_final: bool) -> None:
 
 
 def _check_chain_stops_as_a_whole(chain: Chain) -> None:
-    states = {a.known.name: a.is_stopped for a in chain if a.contract or (a.benefit and get_granted_benefit(a.case))}
+    """Once a revocation is quashed, a successor's contract does not wait for the earlier one's restoration."""
+    granted = [a for a in chain if a.contract or (a.benefit and get_granted_benefit(a.case))]
+    states = {a.known.name: a.is_stopped for a in granted if not (a.contract and a.contract["awaits_restoration"])}
     require(len(set(states.values())) < 2, "chain-half-stopped", f"whether each is stopped: {states}")
 
 

@@ -127,7 +127,7 @@ class NoticeRecord:
                 event = data | {"type": row.type, "outcome": (data.get("step") or data).get("outcome")}
                 await self._check_event(case, event)
                 self._note_notice(case, event, Notice(str(row.id), parse_day(data["happened_at"])))
-                self._note_delivery(event, str(row.id))
+                self._note_delivery(case, event, str(row.id))
         self._seen_events = len(system.network.published)
         if system.is_settled:
             self._is_policy_in_transit = False
@@ -162,12 +162,15 @@ class NoticeRecord:
                 if invitation := self.limits.get((case.name, "contract")):  # It is sent only with the decision.
                     self.limits[case.name, "contract"] = invitation._replace(sent_on=notice.sent_on)
 
-    def _note_delivery(self, event: Json, event_id: str) -> None:
+    def _note_delivery(self, case: KnownCase, event: Json, event_id: str) -> None:
         match event:
             case {"type": "ApplicantNotified", "channel": "paper"} if not event.get("awaits_hand_over"):
                 self._papers[event_id] = parse_day(event["happened_at"])
             case {"type": "AnnouncementDelivered" | "RevocationNoticeDelivered"}:
                 self._papers[event["announcement"]] = parse_day(event["told_at"])
+                reduction = self.limits.get((case.name, "reduction"))
+                if reduction and reduction.id == event["announcement"]:  # Intake records it, and commission decides.
+                    self._records_in_transit.add(reduction.id)
             case {"type": "ApplicantObjected" | "HearingWaived"}:
                 self._replies.setdefault(event["announcement"], parse_day(event["happened_at"]))
 

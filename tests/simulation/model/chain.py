@@ -144,6 +144,7 @@ class Chain:
     `refund_write_offs`, which forgive a refund. The `refused_family` was above the poverty line. `forfeits` has what each
     demand and each voluntary return takes from the grant, and `paid_by_contract` what the office knows to be paid and
     not repaid. `withdrawn` is the last decision that was taken back, whose stops can still be contested.
+    `signed_since_quashing` is what successors' contracts have added while the revoked ones await their restoration.
     """
 
     kind: str
@@ -181,6 +182,7 @@ class Chain:
     forfeits: Counter[str] = field(default_factory=Counter)
     repayment_counts: Counter[str] = field(default_factory=Counter)
     paid_by_contract: dict[str, Decimal] = field(default_factory=dict)
+    signed_since_quashing: Decimal = ZERO
     notices: DebtNotices = field(default_factory=DebtNotices)
 
     @property
@@ -298,7 +300,7 @@ class Chain:
     def _list_limits(self, slot: date) -> list[Decimal]:
         """A stop ends its first month and the later ones. Of a one-time sum, it spares what was sent by its day."""
         if REVOKED in self.stops:
-            return [ZERO]
+            return [self.signed_since_quashing]
         if slot != ONCE:
             return [ZERO for stop in self.stops if self.find_first_stopped_month(stop) <= slot]
         return [self._find_spared(stop).total() for stop in self.stops]
@@ -382,10 +384,11 @@ class Chain:
         return max(self.kept_excess - self.forgiven.total(), ZERO)
 
     def write_off(self, case: str, total: Decimal) -> None:
-        """Forgive the latest months first."""
+        """Forgive the latest months of its own case first."""
         claimed = self._find_kept() - self.forgiven
         number = 1 + sum(earlier == case for earlier, _ in self.write_offs)
-        self.write_offs[case, number] = take_latest(claimed, total)
+        own = take_latest(self._sum_sent_by(case) & claimed, total)
+        self.write_offs[case, number] = own + take_latest(claimed - own, total - own.total())
         if self.sent[REFUND] > self.repaid and self.write_offs[case, number][self.refund_slot]:
             self.refund_write_offs.add((case, number))
 

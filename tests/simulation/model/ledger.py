@@ -58,6 +58,10 @@ def name_chain(case: str) -> str:
     return case if " " in case else case[:1]
 
 
+def name_month_left_out(month: date, covered: set[str]) -> str:
+    return f"{month:%Y-%m} can be paid without {sorted(covered)}"
+
+
 def list_members(body: dict[str, Any]) -> list[str]:
     return [member["number"] for member in body.get("household") or ()]
 
@@ -140,10 +144,7 @@ class Ledger:
     def _list_causes_in_months(self, decider: Decider) -> set[str]:
         decision = decider.chain.decisions[-1]
         outdated = decider.list_outdated_months()
-        causes = {
-            f"{month:%Y-%m} can be paid without {sorted(covered)}"
-            for month, covered in decider.list_payable_months_left_out()
-        }
+        causes = {name_month_left_out(month, covered) for month, covered in decider.list_payable_months_left_out()}
         for month in decider.chain.entitled:
             for person, stop in self.reports:
                 is_member = person in {*decision.get_family(month).people, *decision.get_people(month)}
@@ -162,8 +163,14 @@ class Ledger:
         return causes
 
     def keep_benefit(self, fact: Fact) -> None:
+        """Members who are covered elsewhere are one cause, which is closed for the stopped months too."""
         chain = self.get_chain(fact)
         chain.reviewed |= self.list_causes_for_review(chain)
+        if chain.kind == "calculated" and chain.decisions:
+            decider = self.build_decider(chain)
+            shown = [covered for _, covered in decider.list_payable_months_left_out()]
+            unstopped = replace(decider, chain=replace(chain, stops=set())).list_payable_months_left_out()
+            chain.reviewed |= {name_month_left_out(month, covered) for month, covered in unstopped if covered in shown}
 
     def apply_corrected_figures(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
@@ -270,6 +277,8 @@ class Ledger:
         application = self.cases[fact.case]
         voted = application.voted_sum
         chain = self.get_chain(fact)
+        if REVOKED in chain.stops and {REVOKED} in self._list_won_matters(chain):
+            chain.signed_since_quashing += voted - chain.granted.total()
         chain.decisions.append(
             Decision(fact.case, "", fact.day, fact.day.year, {ONCE: voted}, {ONCE: application.family})
         )
@@ -355,7 +364,7 @@ class Ledger:
     def resume(self, fact: Fact) -> None:
         """A ground alone means a revocation, or its quashed stop, or else its earliest report."""
         chain = self.get_chain(fact)
-        won = [chain.contested.get(late.body["complaint"], ()) for late in self.in_transit if late.name == "quash"]
+        won = self._list_won_matters(chain)
         may_name_revocation = fact.body["ground"] == law.CLAIMING_GROUND and "since" not in fact.body
         if may_name_revocation and {REVOKED} in won:
             self._undo_stops(fact, {REVOKED})
@@ -370,6 +379,10 @@ class Ledger:
             quashed = [stop for matter in won for stop in matter if stop.ground == fact.body["ground"]]
             stops = chain.find_reports_like(fact.case, quashed[0]) if quashed else {min(stops)}
         self._undo_stops(fact, stops)
+
+    def _list_won_matters(self, chain: Chain) -> list[set[Stop | str]]:
+        """Return what each satisfied complaint has yet to undo."""
+        return [chain.contested.get(late.body["complaint"], set()) for late in self.in_transit if late.name == "quash"]
 
     def complain(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
@@ -409,8 +422,12 @@ class Ledger:
             chain.undone |= stops
 
     def _remove_stops(self, chain: Chain, stops: set[Stop]) -> None:
+        """A complaint still contests the stop if another report of its month upholds it."""
         decider = self.build_decider(chain)
         before = chain.entitled
+        for matter in chain.contested.values():
+            for stop in (matter & stops) - {REVOKED}:
+                matter |= chain.find_reports_like(chain.case_by_stop[stop], stop)
         for holder in (chain.stops, chain.claiming, chain.sparing, chain.late_stops, *chain.contested.values()):
             holder.difference_update(stops)
         if any(decider.is_taken(chain.decisions[-1], slot) for slot in chain.entitled.keys() - before.keys()):
@@ -422,7 +439,9 @@ class Ledger:
             matter.discard(REVOKED)
 
     def revoke(self, fact: Fact) -> None:
-        self.get_chain(fact).stops.add(REVOKED)
+        chain = self.get_chain(fact)
+        chain.stops.add(REVOKED)
+        chain.signed_since_quashing = ZERO
 
     def pay(self, fact: Fact) -> None:
         """A payment that waited for its confirmation may leave out what became due meanwhile."""

@@ -1,0 +1,16 @@
+# A member is covered elsewhere until March. The review is closed while March is stopped, and stays closed.
+- {do: wait, enter: {days: 50}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, household: [person-3]}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: wait, enter: {days: 30}}
+- {do: figure, enter: {days: 0, tenge: '36000'}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-2, household: [person-3, person-4]}, name: B}
+- {do: file-report, at: expertise B}
+- {do: grant-departing, at: commission B}
+- {do: notify, at: notification B}
+- {do: wait, enter: {days: 30}}
+- {do: stop-payments, at: commission B, enter: {ground: moved-away, since: day+0}}
+- {do: keep-benefit, at: commission B}
+- {do: take-stop-back, at: commission B, enter: {ground: moved-away}}

@@ -1,0 +1,13 @@
+# The hearing has run from a not-found record. The notice is delivered after all, just as the reduction is decided.
+- {do: policy, enter: {delivery: true}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-1}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: record-hand-over, at: notification A, enter: {way: post}}
+- {do: recalculate-benefit, at: commission A, enter: {answers.income: '30000', announce: true}}
+- {do: wait, enter: {days: 1}}
+- {do: record-hand-over, at: notification A, enter: {way: not-found, note: Text}}
+- {do: wait, enter: {days: 7}}
+- {do: record-delivery, at: intake A, lag: 303}
+- {do: recalculate-benefit, at: commission A, enter: {answers.income: '30000'}}

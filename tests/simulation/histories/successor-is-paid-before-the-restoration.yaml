@@ -1,0 +1,54 @@
+# A quashed revocation waits for its second official, while the successor's contract is signed.
+- {do: register, at: counter innovation, enter: {applicant.number: firm-1, applicant.kind: legal-entity, project.amount: '600000'}, name: A}
+- {do: admit, at: intake A}
+- {do: send-materials, at: intake A}
+- {do: name-experts, by: institute, at: expertise A}
+- {do: opine, by: expert, at: expertise A}
+- {do: opine, by: fourth-expert, at: expertise A}
+- {do: conclude, by: expert, at: expertise A}
+- {do: wait, enter: {days: 7}}
+- {do: convene, at: commission A}
+- {do: wait, enter: {days: 7}}
+- {do: call-roll, at: commission A}
+- {do: discuss, at: commission A, item: A}
+- {do: propose-sum, at: sitting A, item: A, enter: {sum: '150000'}}
+- {do: score, by: chair, at: sitting A, item: A}
+- {do: score, by: deputy, at: sitting A, item: A}
+- {do: score, by: member, at: sitting A, item: A}
+- {do: close-ranking, at: sitting A}
+- {do: draw-protocol, at: commission A}
+- {do: sign-protocol, by: deputy, at: sitting A}
+- {do: sign-protocol, by: member, at: sitting A}
+- {do: approve-protocol, by: chair, at: commission A}
+- {do: notify, at: notification A}
+- {do: sign-contract, by: applicant, at: commission A}
+- {do: sign-contract, at: commission A}
+- {do: record-contract-payment, at: commission A}
+- {do: policy, enter: {four-eyes: true}}
+- {do: intend-revocation, at: intake A}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: revoke-grant, at: intake A}
+- {do: complain, by: applicant, at: intake A, enter: {about: revocation}}
+- {do: satisfy-complaint, at: intake A}
+- {do: reject-request, by: colleague, at: request 1}
+- {do: complain, by: applicant, at: intake A, enter: {about: decision}}
+- {do: satisfy-complaint, at: intake A}
+- {do: admit, at: intake A2}
+- {do: send-materials, at: intake A2}
+- {do: name-experts, by: institute, at: expertise A2}
+- {do: opine, by: expert, at: expertise A2}
+- {do: opine, by: fourth-expert, at: expertise A2}
+- {do: conclude, by: expert, at: expertise A2}
+- {do: wait, enter: {days: 7}}
+- {do: convene, at: commission A2}
+- {do: wait, enter: {days: 7}}
+- {do: call-roll, at: commission A2}
+- {do: discuss, at: commission A2, item: A2}
+- {do: close-ranking, at: sitting A2}
+- {do: draw-protocol, at: commission A2}
+- {do: sign-protocol, by: deputy, at: sitting A2}
+- {do: sign-protocol, by: member, at: sitting A2}
+- {do: approve-protocol, by: chair, at: commission A2}
+- {do: notify, at: notification A2}
+- {do: sign-contract, by: applicant, at: commission A2}
+- {do: sign-contract, at: commission A2}

@@ -1,0 +1,14 @@
+# The predecessor's payment comes back from the bank. The successor's write-off was not for that money, and holds.
+- {do: wait, enter: {days: 30}}
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today}, name: A}
+- {do: grant-service, at: commission A, enter: {what: taught-at-home}}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2}
+- {do: notify, at: notification A2}
+- {do: draw-pay-list, at: payments}
+- {do: stop-payments, at: benefit A2, enter: {since: day-30}}
+- {do: write-off-debt, at: benefit A2, enter: {sum: '100'}}
+- {do: record-sent-back, at: benefit A, enter: {month: '2026-12-01'}}
