@@ -521,6 +521,16 @@ class TestVerification:
         await send(district, grant, "resumption", ground="moved-away", reason="-")
         assert await self.find_register_differences(district, grant, "sum < 0") == [str(grant)]
 
+    async def test_refunded_repayment_that_is_cancelled_raises_no_alarm(self, district: District) -> None:
+        grant = await district.create_grant(0, "once", count="1000")
+        await district.issue_pay_list()
+        await send(district, grant, "returns", sum="50", reference="17", surplus_confirmed=True)
+        await district.issue_pay_list()
+        await send(district, grant, "returns/undone", reason="-")
+        await catch_up(district.office)
+        assert await verify(district.office) == []
+        assert await self.find_register_differences(district, grant, "kind = 'committed'") == [str(grant)]
+
     async def test_revoked_benefit_has_nothing_due(self, district: District) -> None:
         grant = await district.create_grant(0, "monthly", count="100")
         await revoke(district.office, grant)

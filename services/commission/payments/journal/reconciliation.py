@@ -56,6 +56,8 @@ REBALANCING_EVENTS = (
     "entitlement.debt-share-set",
     "entitlement.sum-forfeited",
 )
+OVERPAYING_EVENTS = ("entitlement.sent-back-undone", "entitlement.return-undone", "contract.sum-forfeited")
+"""These can leave a debt without a stop. A cancelled repayment does so if it was refunded."""
 STOP_EVENTS = ("entitlement.stopped", "contract.revoked")
 RESUMING_EVENTS = ("entitlement.resumed", "contract.restored")
 DIFFERS_FROM_REGISTER = "the entries do not match the register's sum"
@@ -180,7 +182,7 @@ def _iter_states_with_whole_grant(
     """
     rows = sources.list_rows(subject)
     lasting_changes = [
-        *(row.position for row in rows if row.type in ("entitlement.sent-back-undone", "contract.sum-forfeited")),
+        *(row.position for row in rows if row.type in OVERPAYING_EVENTS),
         *(entry.position for entry in entries if entry.kind == "sent" and not entry.benefit and entry.payment != 1),
     ]
     stops = [row for row in rows if row.type in STOP_EVENTS]
