@@ -153,7 +153,7 @@ class NoticeRecord:
                 self._questions.add(notice.id)
             case {"type": "PackageCorrected"}:
                 del self.limits[case.name, "corrections"]
-            case {"type": "ContractSigned", "step": {"part": "applicant"}}:
+            case {"type": "ContractSigned" | "ContractPartySigned", "step": {"part": "applicant"}}:
                 self.limits.pop((case.name, "contract"), None)
             case {"type": "GrantStopped" | "GrantRevoked" | "BenefitRecalculated" | "RepaymentDemanded"}:
                 self._contestable[notice.id] = notice

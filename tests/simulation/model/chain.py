@@ -341,9 +341,14 @@ class Chain:
         return lacking - filled, excess - moved + (filled - lacking)
 
     def _find_filled_by_debts(self, sent: Counter[date]) -> Counter[date]:
-        """What an earlier case sent beyond its decision fills a month only after the money that a successor moved."""
-        if len(self.decisions) < 2 or ONCE in self.granted:
+        """Return what fills a slot only after the money that a successor moved.
+
+        That is what an earlier case sent beyond its decision, or what a stop does not spare of a one-time sum.
+        """
+        if len(self.decisions) < 2:
             return Counter()
+        if ONCE in self.granted:
+            return (sent & self.retained) - reduce(and_, map(self._find_spared, self.stops), sent)
         earlier = self.decisions[:-1]
         allowed = reduce(or_, (Counter(decision.sums) for decision in earlier))
         beyond = sum((self._sum_sent_by(decision.case) for decision in earlier), Counter()) - allowed
@@ -398,7 +403,7 @@ class Chain:
         slots = (self.excess - self.given_up) - (before.excess - before.given_up)
         slots |= self.excess - before.excess
         if self.sent != before.sent:
-            needed += sum((payment.returned for payment in before.payments.values()), Counter())
+            needed += before._sum_returns_that_may_hide_debts()
             slots = self.sent + before.sent
         last_to_lapse = self.refund_write_offs if before.sent[REFUND] else set()
         for key in sorted(self.write_offs, key=lambda key: key not in last_to_lapse):
@@ -406,6 +411,16 @@ class Chain:
             for slot in slots:
                 forgiven[slot] = min(forgiven[slot], needed[slot])
             needed -= forgiven
+
+    def _sum_returns_that_may_hide_debts(self) -> Counter[date]:
+        """A one-time sum belongs to the month of its decision, so its return hides no debt of another month."""
+        month_by_case = {decision.case: decision.day.replace(day=1) for decision in self.decisions}
+        forgiven_months = {month_by_case.get(case) for case, _ in self.write_offs}
+        returned = Counter[date]()
+        for (payer, _), payment in self.payments.items():
+            is_other_month = month_by_case.get(payer) not in forgiven_months
+            returned += payment.returned - Counter({ONCE: payment.returned[ONCE] * is_other_month})
+        return returned
 
     def _take_back(self, raised: Counter[date]) -> "Chain":
         unraised = [replace(decision, sums=self.granted - raised) for decision in self.decisions[-1:]]
@@ -475,7 +490,9 @@ class Chain:
             rest -= own.total()
 
     def give_back(self, total: Decimal) -> None:
+        """If no month was ever claimed, the refund is for the first one."""
         claimed = self._find_kept() - self.forgiven
         if not self.refund_write_offs:
-            self.refund_slot = max(claimed, default=self.refund_slot)
+            first = min(self.granted, default=ONCE)
+            self.refund_slot = max(claimed, default=first if self.refund_slot == ONCE else self.refund_slot)
         self.repaid += total

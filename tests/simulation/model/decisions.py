@@ -7,6 +7,7 @@ from copy import deepcopy
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
+from functools import partial
 from itertools import pairwise
 from typing import Any
 
@@ -294,17 +295,24 @@ class Decider:
         restored = _take_changes_back(current.get_family(month), month, changes)
         return restored.leave_out(self.find_covered_elsewhere(current, month).difference(staying))
 
+    def find_corrected_figures(self, month: date) -> Figures:
+        """A newer provisional line is no correction, even beside a corrected MCI that the family's sum does not use."""
+        decision = self.chain.decisions[-1]
+        used, present = decision.figures[month], self.find_figures(decision, month)
+        if self._has_line(month):
+            return present
+        present = used if month in decision.kept_sums else present._replace(line=used.line)
+        calculate = partial(decision.get_family(month).calculate_assistance, month, used.line)
+        if calculate(present.mci, self.chain.added_mci) == calculate(used.mci, self.chain.added_mci):
+            present = present._replace(mci=used.mci)
+        return present if self._has_line(min(month, decision.start)) else present._replace(first_line=used.first_line)
+
     def list_outdated_months(self) -> list[date]:
         """Return the months whose sum rests on a figure that was corrected. A kept sum can only rise."""
         decision = self.chain.decisions[-1]
         outdated = []
         for month, used in decision.figures.items():
-            present = self.find_figures(decision, month)
-            if not self._has_line(month):  # A newer provisional line is no correction.
-                present = used if month in decision.kept_sums else present._replace(line=used.line)
-                if not self._has_line(min(month, decision.start)):
-                    present = present._replace(first_line=used.first_line)
-            if present != used and not self._is_frozen(month):
+            if self.find_corrected_figures(month) != used and not self._is_frozen(month):
                 with suppress(Objection):
                     difference = self._calculate_month(decision, month) - decision.sums[month]
                     if difference > 0 or (difference and month not in decision.kept_sums):

@@ -159,7 +159,7 @@ class Ledger:
             if month in decision.overlooked:
                 causes.add(f"{month:%Y-%m} of {decision.case} lacks a change")
             if month in outdated:  # An official reviews a correction once, even if a stopped month resumes later.
-                causes.add(f"the {decision.figures[month]} are now {decider.find_figures(decision, month)}")
+                causes.add(f"the {decision.figures[month]} are now {decider.find_corrected_figures(month)}")
         return causes
 
     def keep_benefit(self, fact: Fact) -> None:

@@ -1,0 +1,11 @@
+# The refund of a cancelled surplus and a demand are owed for the same month, so the write-off outlives the demand.
+- {do: take-over, enter: {of: direct, number: person-1, iban: account-7, kind: benefit, benefit: taught-at-home, decided_on: '2026-03-20', sum: '4325', paid_through: '2026-08-01'}, name: A}
+- {do: record-surplus, at: benefit A, enter: {sum: '1000', reference: PP-7, surplus_confirmed: true}}
+- {do: draw-pay-list, at: payments}
+- {do: take-return-back, at: benefit A}
+- {do: intend-demand, at: intake A, enter: {sum: '1000'}}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: demand-repayment, at: intake A}
+- {do: write-off-debt, at: benefit A, enter: {sum: '100'}}
+- {do: complain, by: applicant, at: intake A, enter: {about: demand}}
+- {do: satisfy-complaint, at: intake A}

@@ -1,0 +1,20 @@
+# The demand that was written off in January is quashed. November's payment then turns out not to have come back.
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today}, name: A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: wait, enter: {days: 60}}
+- {do: register-complaint, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2, enter: {what: low-income}}
+- {do: notify, at: notification A2}
+- {do: record-sent-back, at: commission A}
+- {do: name-account, at: commission A2, enter: {iban: account-8}}
+- {do: draw-pay-list, at: payments}
+- {do: intend-demand, at: intake A2, enter: {sum: '1000'}}
+- {do: waive-hearing, by: applicant, at: intake A2}
+- {do: demand-repayment, at: intake A2}
+- {do: write-off-debt, at: benefit A2, enter: {sum: '100'}}
+- {do: complain, by: applicant, at: intake A2, enter: {about: demand}}
+- {do: satisfy-complaint, at: intake A2}
+- {do: undo-sent-back, at: commission A, enter: {payment: '1'}}

@@ -1,0 +1,12 @@
+# A one-time successor was paid after the death. The return of earlier, spared months leaves its write-off whole.
+- {do: wait, enter: {days: 50}}
+- {do: take-over, enter: {of: direct, number: person-1, iban: account-7, kind: benefit, benefit: taught-at-home, decided_on: '2026-03-20', sum: '4325', paid_through: '2026-08-01'}, name: A}
+- {do: register-complaint, at: intake A}
+- {do: draw-pay-list, at: payments}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2}
+- {do: notify, at: notification A2}
+- {do: draw-pay-list, at: payments}
+- {do: stop-payments, at: benefit A2, enter: {ground: death, since: day-1}}
+- {do: write-off-debt, at: benefit A2}
+- {do: bank, enter: {outcome: returned}}
