@@ -71,6 +71,7 @@ class NoticeRecord:
     situations: Counter[str] = field(default_factory=Counter)
     _policies: dict[str, bool] = field(default_factory=dict)
     _hand_overs: dict[str, Delivery] = field(default_factory=dict)
+    _recorded: set[str] = field(default_factory=set)
     _papers: dict[str, date] = field(default_factory=dict)
     _replies: dict[str, date] = field(default_factory=dict)
     _questions: set[str] = field(default_factory=set)
@@ -90,6 +91,7 @@ class NoticeRecord:
         is_explained = body["way"] not in ("refused", "not-found", "retracted") or body.get("note")
         require(is_explained, "excuse-without-reason", f"{body['way']} was recorded without a note")
         notice = offer["item"]
+        self._recorded.add(notice)
         self._records_in_transit.add(notice)
         record = Delivery(date.fromisoformat(body["on"]), body["way"])
         if self._hand_overs.pop(notice, None) != record:  # A new record voids the earlier letters and e-mails.
@@ -135,7 +137,8 @@ class NoticeRecord:
 
     def _note_notice(self, case: KnownCase, event: Json, notice: Notice) -> None:
         earlier_draft = self.limits.get((case.name, "contract")) if event["type"] == "ContractDrawn" else None
-        if earlier_draft and earlier_draft.id in self.mail.accepted:  # A redraft is not e-mailed again.
+        # A redraft is not e-mailed again. The earlier e-mail serves it, unless an official has made a record.
+        if earlier_draft and earlier_draft.id in self.mail.accepted.keys() - self._recorded:
             self.mail.accepted[notice.id] = self.mail.accepted[earlier_draft.id]
         match event:
             case {"type": name} if name in RIGHT_BY_NOTICE:
