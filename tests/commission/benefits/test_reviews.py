@@ -323,6 +323,24 @@ async def test_head_cannot_raise_a_benefit_that_loses_in_an_earlier_month(distri
     assert await get_thousands(district, family) == [60, 60, 60]
 
 
+async def test_raise_grants_no_month_that_was_left_out_for_another_grant(district: District) -> None:
+    """April is free once the husband's payment is repaid, but the official has decided not to grant it to the widow."""
+    benefit = BENEFITS[0] | {"times": None, "until": 'end_of(received, "quarter")'}
+    await district.publish_edition(False, what=[benefit], fields=FIELDS, once_a_year=None)
+    husband = await grant_family(district)
+    await district.issue_pay_list()
+    await district.record_circumstance(0, "2016-04-19")
+    widow = await grant_family(district, SPOUSE)
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{husband}/returns", sum="60000")
+    assert await list_causes(district) == ["month-freed"]
+    assert await keep(district, widow) is None
+    await enter_figure(district, "43000.00")
+    assert await list_causes(district) == ["figure-corrected"]
+    await district.office.post_ok(HEAD, f"{district.payments_path}/figure-corrections")
+    assert await get_thousands(district, widow) == [69, 69]
+    assert await list_causes(district) == []
+
+
 async def test_index_that_a_file_corrects_raises_a_fixed_benefit(
     district: District, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

@@ -15,6 +15,7 @@ from services.commission.decisions.recalculation.calculation import recalculate_
 from services.commission.decisions.recalculation.corrected_index import apply_corrected_index, get_day_of_decision
 from services.commission.decisions.recalculation.refusals import MonthOutsideBenefit
 from services.commission.decisions.review.causes import Cause, CauseKind
+from services.commission.decisions.review.left_out import list_months_left_out
 from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.figures import load_entered_reference_amounts
@@ -62,12 +63,16 @@ def find_changed_figures(used: Calculation, entered: OperatorEnteredReferenceAmo
 
 
 async def check_figures(work: UnitOfWork, case: Case, entitlement: Entitlement, months: Sequence[date]) -> FigureCheck:
+    """Skip the months that were left out for another grant, because only an official may grant them."""
     if entitlement.gives.schedule is None:
         return await _check_multiple_of_index(work, case, entitlement.gives, months)
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
+    left_out = list_months_left_out(case, entitlement.gives)
     check = FigureCheck()
     for period in split_into_periods(case, months):
-        changed = {month: _find_changed_figures_of_month(case, month, entered) for month in period}
+        changed = {
+            month: {} if month in left_out else _find_changed_figures_of_month(case, month, entered) for month in period
+        }
         if any(changed.values()):
             await _check_period(work, case, entitlement, changed, check)
     return check
