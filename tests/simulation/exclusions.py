@@ -28,7 +28,7 @@ class Exclusions:
         if command == "exclude-application":
             self.ground_by_case[case] = body["ground"]
         elif command == "reinstate-application":
-            del self.ground_by_case[case]
+            self.ground_by_case.pop(case, None)  # A repeated request is accepted, and changes nothing.
 
     def check_event(self, case: str, event: object) -> None:
         if isinstance(event, ApplicationScheduled):
