@@ -98,7 +98,7 @@ def check_review_of_report(ledger: Ledger, shown: Fact) -> None:
     granted = ledger.get_chain(shown).granted.total()
     misused = law.calculate_misused_sum(granted, application.reports[shown.body["review"]])
     require(misused > 0 or not is_breach, "groundless-breach", f"the report of {shown.case} shows no misuse")
-    _require_sum(shown, "repay", misused)
+    _require_sum(shown, "repay", min(misused, granted))
 
 
 def check_announced_demand(ledger: Ledger, shown: Fact) -> None:

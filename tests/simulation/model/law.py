@@ -64,8 +64,7 @@ def calculate_requested_sum(answers: dict[str, str]) -> Decimal:
 
 def calculate_misused_sum(granted: Decimal, report: dict[str, str]) -> Decimal:
     """A grant's report states what was spent as agreed, and a benefit's what was not."""
-    misused = granted - Decimal(report["spent"]) if "spent" in report else Decimal(report["misspent"])
-    return min(max(misused, ZERO), granted)
+    return max(granted - Decimal(report["spent"]), ZERO) if "spent" in report else Decimal(report["misspent"])
 
 
 def find_poverty_line(lines: Sums, month: date) -> Decimal:

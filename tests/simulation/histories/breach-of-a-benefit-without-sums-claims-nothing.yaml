@@ -1,0 +1,13 @@
+# The report shows misuse, but the benefit was reduced to nothing, so the breach adds nothing to the debt.
+- {do: register, at: counter calculated, enter: {applicant.number: person-5, project.income: '0', project.title: A}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: name-account, at: benefit A}
+- {do: draw-pay-list, at: payments}
+- {do: recalculate-benefit, at: commission A, enter: {answers.income: '400000', announce: true}}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: recalculate-benefit, at: commission A, enter: {answers.income: '400000', announce: false}}
+- {do: wait, enter: {days: 61}}
+- {do: enter-report, at: intake A, enter: {answers.misspent: '40000'}}
+- {do: record-breach, at: intake A}
