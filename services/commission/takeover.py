@@ -56,7 +56,7 @@ async def _take_over_benefit(work: UnitOfWork, case: Case, takeover: Takeover, g
         case.subject, BenefitTakenOver(happened_at=decided_at, gives=gives, standing=entitlement.payment_status)
     )
     if recipient := await link_application_to_beneficiaries(work, case, entitlement):
-        await apply_reasons_to_stop_benefit(work, case, entitlement, recipient.circumstances)
+        await apply_reasons_to_stop_benefit(work, case, entitlement, recipient)
 
 
 async def _take_over_contract(work: UnitOfWork, case: Case, takeover: Takeover, grant: OldGrant) -> None:

@@ -5,7 +5,7 @@ Each case has its own `Entitlement`, so every stop and every change of account i
 
 from collections.abc import AsyncIterator
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, datetime
 from decimal import Decimal
 from typing import NamedTuple
 from uuid import UUID
@@ -105,8 +105,9 @@ class BenefitChain:
     def is_stopped_for(self, ground: str, arose: date) -> bool:
         return all(entitlement.find_payment_stop(ground, arose) for entitlement in self.entitlements)
 
-    def was_stop_undone(self, ground: str, arose: date) -> bool:
-        return any((ground, arose) in e.undone_stops for _, e in self.links if e)
+    def was_stop_undone(self, ground: str, arose: date, not_before: datetime) -> bool:
+        times = (e.undone_stops.get((ground, arose)) for _, e in self.links if e)
+        return any(undone_at and undone_at >= not_before for undone_at in times)
 
     def was_stop_quashed(self, ground: str, arose: date) -> bool:
         return any((ground, arose) in e.quashed_stops for _, e in self.links if e)

@@ -137,7 +137,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         self.spared_payments: dict[PaymentStop, tuple[int, ...]] = {}
         self.stop_entries: dict[PaymentStop, StopEntry] = {}
         self.revocation_stop: PaymentStop | None = None
-        self.undone_stops: set[tuple[str, date]] = set()
+        self.undone_stops: dict[tuple[str, date], datetime] = {}
         self.quashed_stops: set[tuple[str, date]] = set()
         self.recorded_repayments: list[Repayment] = []
         self.last_repayment: Repayment | None = None  # the one that was last recorded or cancelled
@@ -653,7 +653,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime, quashed: bool
     ) -> None:
         self.stops = [other for other in self.stops if other != stop]
-        self.undone_stops.add((stop.ground, stop.arose))
+        self.undone_stops[stop.ground, stop.arose] = at
         if stop == self.revocation_stop:
             self.revocation_stop = None
         if quashed:

@@ -118,7 +118,7 @@ async def grant_benefit(
     pending = PendingDecision(claim_year, await load_case_answers(work, case) if definition.once_for else {})
     await require_no_overlapping_grant(work, case, entitlement, before, pending)
     if applicant := await link_application_to_beneficiaries(work, case, entitlement, pending):
-        await apply_reasons_to_stop_benefit(work, case, entitlement, applicant.circumstances)
+        await apply_reasons_to_stop_benefit(work, case, entitlement, applicant)
     return entitlement.gives
 
 

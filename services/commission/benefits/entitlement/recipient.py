@@ -115,6 +115,9 @@ class BenefitRecipient(Aggregate):
         """The recorded reasons to stop the person's benefits, oldest record first."""
         return [reason for reason in self._recorded_at if reason != BLANK_REASON_TO_STOP_BENEFITS]
 
+    def get_time_of_record(self, circumstance: ReasonToStopBenefits) -> datetime:
+        return self._recorded_at[circumstance]
+
     def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner:
         return DataOwner(self.key_id)
 

@@ -84,7 +84,7 @@ class EntitlementState(AggregateState):
     stop_entries: Annotated[dict[PaymentStop, StopEntry], AsPairs]
     spared_payments: Annotated[dict[PaymentStop, tuple[int, ...]], AsPairs]
     revocation_stop: PaymentStop | None
-    undone_stops: set[tuple[str, date]]
+    undone_stops: Annotated[dict[tuple[str, date], datetime], AsPairs]
     quashed_stops: set[tuple[str, date]]
 
     # Debts

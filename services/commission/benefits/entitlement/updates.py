@@ -1,6 +1,6 @@
 """Updates a granted benefit, the rest of its chain and their budgets in one commit."""
 
-from collections.abc import AsyncIterator, Collection, Iterable, Sequence
+from collections.abc import AsyncIterator, Collection, Sequence
 from contextlib import asynccontextmanager
 from datetime import date
 from uuid import UUID
@@ -168,16 +168,18 @@ async def stop_chain(
 
 
 async def apply_reasons_to_stop_benefit(
-    work: UnitOfWork, case: Case, entitlement: Entitlement, circumstances: Iterable[ReasonToStopBenefits]
+    work: UnitOfWork, case: Case, entitlement: Entitlement, recipient: BenefitRecipient
 ) -> None:
     """Stop the benefit's chain for the circumstances that were recorded about its recipient earlier.
 
     A temporary circumstance stays on the person when its stop is undone for one chain, so that chain skips it.
+    One that was reported after the undoing counts.
     """
     chain = await load_chain(work, case, entitlement)
-    for circumstance in circumstances:
-        ground = find_stop_ground(case, circumstance.ground)
-        is_undone = ground and not ground.for_good and chain.was_stop_undone(circumstance.ground, circumstance.since)
+    for circumstance in recipient.circumstances:
+        code, since, _ = circumstance
+        ground, recorded_at = find_stop_ground(case, code), recipient.get_time_of_record(circumstance)
+        is_undone = ground and not ground.for_good and chain.was_stop_undone(code, since, recorded_at)
         if not is_undone and is_chain_stopped_by(chain, circumstance):
             await stop_chain(work, chain, circumstance)
 
@@ -192,7 +194,7 @@ async def reapply_reasons_to_stop_benefit(work: UnitOfWork, case: Case, entitlem
         recipient = (await load_benefit_recipients(work, case.registered.provider, [mark]))[mark]
         recipient.record_missed_payment(entitlement.key)
         work.save_aggregate(recipient)
-        await apply_reasons_to_stop_benefit(work, case, entitlement, recipient.circumstances)
+        await apply_reasons_to_stop_benefit(work, case, entitlement, recipient)
 
 
 def get_payee_pseudonym(case: Case, entitlement: Entitlement) -> str | None:
