@@ -91,6 +91,23 @@ async def test_successors_voluntary_return_settles_no_later_debt(district: Distr
     assert await read_totals(district) == {"committed": 1800, "sent": 1800, "written_off": 600}
 
 
+async def test_voluntary_return_beside_a_forgiven_refund_revives_no_write_off(district: District) -> None:
+    """The forgiven 200 came back from the bank. Of the 400 that were sent again, 100 are returned and 300 claimed."""
+    application = await pay_april(district)
+    await set_rate(district, application, 400)
+    assert await post(district, application, "write-offs", reason="-") is None
+    await send_again(district, application)
+    assert await post(district, application, "returns", sum="1000", reference="PP-1", surplus_confirmed=True) is None
+    assert (await district.office.put(EXECUTOR, f"/entitlements/{application}/cash")).is_success
+    assert await post(district, application, "payments") is None
+    assert await post(district, application, "returns/undone", reason="-") is None
+    assert await post(district, application, "write-offs", reason="-") is None
+    assert await post(district, application, "returns", sum="100", voluntary=True) is None
+    await stop_from(district, application, 4)
+    totals = await read_totals(district)
+    assert (totals["written_off"], totals["owed"]) == (1000, 300)
+
+
 class TestForgivenReduction:
     @pytest.fixture
     async def application(self, district: District) -> UUID:

@@ -9,9 +9,10 @@ from services.commission.benefits.entitlement.chain import BenefitChain, iter_ea
 from services.commission.benefits.entitlement.commands import CancelLastRepayment, RecordOverpaymentRepayment
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.forfeits import lift_forfeit_in_chain, require_may_give_back
-from services.commission.benefits.entitlement.monthly_sums import ZERO
+from services.commission.benefits.entitlement.monthly_sums import ZERO, take
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payment_handlers import (
+    load_entitlement_for_executor,
     load_entitlement_with_case,
     open_entitlement_for_update,
     require_money_sent_by,
@@ -27,7 +28,10 @@ from services.commission.benefits.entitlement.refusals import (
     RepaymentExceedsDebt,
     SurplusNeedsReference,
 )
-from services.commission.benefits.entitlement.updates import load_benefit_recipients
+from services.commission.benefits.entitlement.updates import (
+    load_benefit_recipients,
+    save_entitlement_and_budget_on_exit,
+)
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.bank_documents import identify_bank_document
@@ -40,7 +44,9 @@ from shared.web.commands import ActorContext
 async def record_repayment(
     work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordOverpaymentRepayment
 ) -> str:
-    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+    case, entitlement = await load_entitlement_for_executor(work, acting, key)
+    months = _list_months_of_new_debt(entitlement, command)
+    async with save_entitlement_and_budget_on_exit(work, entitlement, new_debt_months=months):
         on = resolve_day_money_came(work, case, command.on)
         chain = await load_chain(work, case, entitlement)
         payers = [entitlement, *[earlier async for _, earlier in iter_earlier_entitlements(work, case)]]
@@ -65,6 +71,12 @@ async def record_repayment(
             command.sum, acting.account, work.now, on, reference, is_voluntary=command.voluntary, surplus=surplus
         )
     return str(key)
+
+
+def _list_months_of_new_debt(entitlement: Entitlement, command: RecordOverpaymentRepayment) -> set[date]:
+    """If more was refunded than had come in, a voluntary return makes up for that, and not for what it gives up."""
+    balance = entitlement.balance
+    return set(take(balance.entitled, command.sum)) if command.voluntary and balance.unrefunded < 0 else set()
 
 
 async def _load_benefits_of_recipient(
