@@ -338,6 +338,8 @@ class Chain:
         room = lacking + self._find_filled_by_debts(sent)
         moved = take(movable & excess, room.total())
         filled = take(dict(sorted(room.items())), moved.total())
+        if ONCE not in self.granted and (spared := ((movable & excess) - moved)[ONCE]):  # It fills stopped months too.
+            moved[ONCE] += min(spared, replace(self, stops=set()).retained.total() - self.retained.total())
         return lacking - filled, excess - moved + (filled - lacking)
 
     def _find_filled_by_debts(self, sent: Counter[date]) -> Counter[date]:

@@ -1,0 +1,12 @@
+# The one-time sum was sent before the death, so it is not claimed although it counts towards the successor's stopped months.
+- {do: wait, enter: {days: 80}}
+- {do: register, at: counter direct, enter: {applicant.number: person-2, project.happened_on: printed-today, project.title: A}, name: A}
+- {do: grant-service, at: commission A, enter: {what: hardship, count: '10'}}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2, enter: {what: taught-at-home}}
+- {do: notify, at: notification A2}
+- {do: wait, enter: {days: 60}}
+- {do: stop-payments, at: benefit A2, enter: {ground: death, since: day-1}}
