@@ -207,6 +207,8 @@ class Reporter:
         request = await self.world.office.find("official", path)
         if request["kind"] == "raise":
             self.tell("confirm_raise", self.world.find_case(request["application"]).name)
+        elif request["kind"] == "contract-restoration":
+            self.tell("restore_contract", self.world.find_case(request["application"]).name)
         elif fact := self.requests.pop(request["id"], None):
             self._payment_entered_on = fact.day
             if fact.name:

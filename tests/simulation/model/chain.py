@@ -144,7 +144,7 @@ class Chain:
     `refund_write_offs`, which forgive a refund. The `refused_family` was above the poverty line. `forfeits` has what each
     demand and each voluntary return takes from the grant, and `paid_by_contract` what the office knows to be paid and
     not repaid. `withdrawn` is the last decision that was taken back, whose stops can still be contested.
-    `signed_since_quashing` is what successors' contracts have added while the revoked ones await their restoration.
+    `in_force_since_quashing` is the sum of the contracts that were signed or restored while others await their restoration.
     """
 
     kind: str
@@ -182,7 +182,7 @@ class Chain:
     forfeits: Counter[str] = field(default_factory=Counter)
     repayment_counts: Counter[str] = field(default_factory=Counter)
     paid_by_contract: dict[str, Decimal] = field(default_factory=dict)
-    signed_since_quashing: Decimal = ZERO
+    in_force_since_quashing: Decimal = ZERO
     notices: DebtNotices = field(default_factory=DebtNotices)
 
     @property
@@ -300,7 +300,7 @@ class Chain:
     def _list_limits(self, slot: date) -> list[Decimal]:
         """A stop ends its first month and the later ones. Of a one-time sum, it spares what was sent by its day."""
         if REVOKED in self.stops:
-            return [self.signed_since_quashing]
+            return [self.in_force_since_quashing]
         if slot != ONCE:
             return [ZERO for stop in self.stops if self.find_first_stopped_month(stop) <= slot]
         return [self._find_spared(stop).total() for stop in self.stops]

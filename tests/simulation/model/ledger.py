@@ -278,10 +278,17 @@ class Ledger:
         voted = application.voted_sum
         chain = self.get_chain(fact)
         if REVOKED in chain.stops and {REVOKED} in self._list_won_matters(chain):
-            chain.signed_since_quashing += voted - chain.granted.total()
+            chain.in_force_since_quashing += voted - chain.granted.total()
         chain.decisions.append(
             Decision(fact.case, "", fact.day, fact.day.year, {ONCE: voted}, {ONCE: application.family})
         )
+
+    def restore_contract(self, fact: Fact) -> None:
+        """Each contract of a chain has its own confirmation. A successor's covers only the increase."""
+        chain = self.get_chain(fact)
+        sums = [ZERO, *(decision.sums[ONCE] for decision in chain.decisions)]
+        place = [decision.case for decision in chain.decisions].index(fact.case)
+        chain.in_force_since_quashing += sums[place + 1] - sums[place]
 
     def recalculate(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
@@ -441,7 +448,7 @@ class Ledger:
     def revoke(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
         chain.stops.add(REVOKED)
-        chain.signed_since_quashing = ZERO
+        chain.in_force_since_quashing = ZERO
 
     def pay(self, fact: Fact) -> None:
         """A payment that waited for its confirmation may leave out what became due meanwhile."""

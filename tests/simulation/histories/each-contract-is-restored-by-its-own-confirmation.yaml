@@ -1,0 +1,57 @@
+# Between the two confirmations, the first contract is in force again, and what the second has paid is still owed.
+- {do: policy, enter: {four-eyes: true}}
+- {do: register, at: counter competition, enter: {applicant.number: firm-2, applicant.kind: legal-entity, project.amount: '600000', project.title: A}, name: A}
+- {do: admit, at: intake A}
+- {do: wait, enter: {days: 7}}
+- {do: wait, enter: {days: 7}}
+- {do: wait, enter: {days: 7}}
+- {do: wait, enter: {days: 7}}
+- {do: convene, at: commission A}
+- {do: wait, enter: {days: 7}}
+- {do: call-roll, at: commission A}
+- {do: discuss, at: commission A, item: A}
+- {do: propose-sum, at: commission A, item: A, enter: {sum: '150000'}}
+- {do: score, by: chair, at: sitting A, item: A}
+- {do: score, by: deputy, at: sitting A, item: A}
+- {do: score, by: member, at: sitting A, item: A}
+- {do: close-ranking, at: sitting A}
+- {do: draw-protocol, at: commission A}
+- {do: sign-protocol, by: deputy, at: sitting A}
+- {do: sign-protocol, by: member, at: sitting A}
+- {do: approve-protocol, by: chair, at: commission A}
+- {do: notify, at: notification A}
+- {do: sign-contract, by: applicant, at: commission A}
+- {do: sign-contract, at: commission A}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: admit, at: intake A2}
+- {do: convene, at: commission A2}
+- {do: wait, enter: {days: 7}}
+- {do: call-roll, at: commission A2}
+- {do: discuss, at: commission A2, item: A2}
+- {do: propose-sum, at: commission A2, item: A2, enter: {sum: '180000'}}
+- {do: close-ranking, at: sitting A2}
+- {do: draw-protocol, at: commission A2}
+- {do: sign-protocol, by: deputy, at: sitting A2}
+- {do: sign-protocol, by: member, at: sitting A2}
+- {do: approve-protocol, by: chair, at: commission A2}
+- {do: notify, at: notification A2}
+- {do: sign-contract, by: applicant, at: commission A2}
+- {do: sign-contract, at: commission A2}
+- {do: bank, enter: {outcome: paid}}
+- {do: record-contract-payment, at: commission A2}
+- {do: intend-revocation, at: intake A2}
+- {do: waive-hearing, by: applicant, at: intake A2}
+- {do: revoke-grant, at: intake A2}
+- {do: wait, enter: {days: 7}}
+- {do: bank, enter: {outcome: returned}}
+- {do: record-contract-payment, at: commission A2}
+- {do: confirm-request, by: colleague, at: request 1}
+- {do: wait, enter: {days: 7}}
+- {do: complain, by: applicant, at: intake A2}
+- {do: satisfy-complaint, at: intake A2}
+- {do: wait, enter: {days: 7}}
+- {do: wait, enter: {days: 7}}
+- {do: wait, enter: {days: 7}}
+- {do: confirm-request, by: colleague, at: request 1}
+- {do: confirm-request, by: colleague, at: request 1}
