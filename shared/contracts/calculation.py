@@ -62,6 +62,7 @@ class Calculation(Contract):
       It is also `incomplete`, with nothing missing, if the rules had no result.
     - `grounds`, `excluded_grounds`: the grounds of refusal whose conditions are true, and those whose conditions are false.
     - `payments`: those above zero. They are empty unless the outcome is `grant`.
+    - `departing_payments`: those that the formula gives with another outcome, for a grant that departs from it.
     - `omitted_lines`: the number of `lines` that were left out, because an event's size is limited.
     """
 
@@ -74,11 +75,16 @@ class Calculation(Contract):
     excluded_grounds: tuple[str, ...] = ()
     missing: tuple[str, ...] = ()
     payments: tuple[CalculatedPayment, ...] = ()
+    departing_payments: tuple[CalculatedPayment, ...] = Field(default=(), exclude_if=lambda payments: not payments)
     total: str = "0.00"
     answers: dict[str, str] = Field(default_factory=dict)
     figures: tuple[FigureUsed, ...] = ()
     lines: tuple[ExplanationLine, ...] = ()
     omitted_lines: int = 0
+
+    @property
+    def payments_by_formula(self) -> tuple[CalculatedPayment, ...]:
+        return self.payments or self.departing_payments
 
 
 class ExplainedSum(Contract):

@@ -33,6 +33,7 @@ BENEFITS = [
     {"code": "help", "amount": SHORTFALL, "family": True, "indexed": True, "times": 3, **MONTHLY},
     {"code": "fixed", "mci": "10", **TITLE},
 ]
+LARGE_FAMILY = {"code": "large", "when": "count(household.home) > 2", **TITLE}
 SPOUSE, CHILD, NEWBORN = 1, 2, 3
 
 
@@ -56,9 +57,9 @@ async def set_up_district(office: CommissionDriver, monkeypatch: pytest.MonkeyPa
     return district
 
 
-async def enter_figure(district: District, tenge: str, code: str = "poverty-line") -> None:
+async def enter_figure(district: District, tenge: str, code: str = "poverty-line", month: int = 4) -> None:
     figure = FigureSet(
-        happened_at=district.office.clock.at, figure=code, since=date(2016, 4, 1), tenge=tenge, source="-"
+        happened_at=district.office.clock.at, figure=code, since=date(2016, month, 1), tenge=tenge, source="-"
     )
     await district.office.deliver_event("intake", f"figures:{load_memorial_days_edition().edition.act.code}", figure)
 
@@ -440,6 +441,45 @@ async def test_refusal_without_a_result_is_reviewed_once_there_is_one(
     assert await list_causes(district) == []
     await enter_figure(district, "43000.00")
     assert await list_causes(district) == (["refusal-not-calculated"] if is_reviewed else [])
+
+
+@pytest.mark.parametrize("later", ["nothing", "recalculation", "indexation"])
+async def test_departure_from_a_refusal_is_reviewed_for_the_figures_of_its_sums(district: District, later: str) -> None:
+    """The ground uses no figure. Six months reach into the third quarter, whose line comes later."""
+    benefit = BENEFITS[0] | {"times": 6}
+    await district.publish_edition(False, what=[benefit], fields=FIELDS, grounds=[LARGE_FAMILY], once_a_year=None)
+    family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(2))
+    await district.office.post_ok(HEAD, f"/determinations/{family}/grant", what="help", departure="-")
+    if later == "recalculation":
+        await recalculate(district, family, 4, SPOUSE, CHILD, income=150_000)
+    quarter = 7 if later == "indexation" else 4
+    await enter_figure(district, "40000.00", month=7)
+    assert await list_causes(district) == []
+    await enter_figure(district, "43000.00", month=quarter)
+    assert await list_causes(district) == ["figure-corrected"]
+    await district.office.post_ok(HEAD, f"{district.payments_path}/figure-corrections")
+    sums = {"nothing": (69, 60), "recalculation": (79, 70), "indexation": (60, 69)}[later]
+    assert await get_thousands(district, family) == [sums[0]] * 3 + [sums[1]] * 3
+    assert await list_causes(district) == []
+
+
+@pytest.mark.parametrize(("stated", "raised"), [({}, 69), ({"departure_sum": "50000"}, 50)])
+async def test_month_that_a_departure_left_out_is_reviewed_and_not_raised(
+    district: District, stated: dict[str, str], raised: int
+) -> None:
+    """The child is in another household in June, until that household is corrected."""
+    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, grounds=[LARGE_FAMILY], once_a_year=None)
+    other = await district.create_application(NEWBORN, answers=build_answers(0, income=0))
+    assert await grant(district, other, "help") is None
+    await recalculate(district, other, 6, CHILD, income=0)
+    family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(2))
+    await district.office.post_ok(HEAD, f"/determinations/{family}/grant", what="help", departure="-", **stated)
+    await recalculate(district, other, 6, income=0)
+    assert await list_causes(district) == ["month-freed"]
+    assert await keep(district, family) is None
+    await enter_figure(district, "43000.00")
+    await district.office.post_ok(HEAD, f"{district.payments_path}/figure-corrections")
+    assert await get_thousands(district, family) == [raised] * 2
 
 
 async def test_review_opens_again_when_a_lower_figure_is_quashed(district: District) -> None:

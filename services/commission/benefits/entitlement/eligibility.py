@@ -10,7 +10,7 @@ from services.commission.benefits.entitlement.refusals import (
     BenefitDoesNotApply,
     GroundApplies,
 )
-from services.commission.benefits.entitlement.schedule import build_answers_missing_error
+from services.commission.benefits.entitlement.schedule import add_departing_payments, build_answers_missing_error
 from shared.calendar.deadline import add_months
 from shared.case.case import Case
 from shared.case.eligibility import load_calculator
@@ -47,21 +47,15 @@ async def calculate_advice(
     return describe_failed_calculation(calculator, what, first)
 
 
-async def add_figures_of_sums(
-    work: UnitOfWork, case: Case, advice: Calculation, benefit: BenefitDefinition, at: datetime
+async def complete_advice_for_departure(
+    work: UnitOfWork, case: Case, advice: Calculation, benefit: BenefitDefinition, at: datetime, *, is_stated: bool
 ) -> Calculation:
-    """A grant that departs from a failed advice still takes its sums from the formula, so their figures need review.
-
-    The schedule itself marks the provisional sums.
-    """
-    if advice.outcome != "incomplete" or advice.missing or benefit.amount is None:
-        return advice
+    """Add the formula's payments, if it has a result. A stated sum rests on none of their figures."""
     calculator = await load_calculator(work, case, at)
     with suppress(*CALCULATION_FAILURES):
-        calculator.calculate_payments(benefit, advice.starts_on)
-    return advice.model_copy(
-        update={"figures": tuple(one for one in calculator.figures.values() if not one.provisional)}
-    )
+        if not isinstance(payments := calculator.calculate_payments(benefit, advice.starts_on), Unknown):
+            return add_departing_payments(advice, payments, () if is_stated else calculator.figures.values())
+    return advice
 
 
 async def require_free_month(work: UnitOfWork, case: Case, benefit: BenefitDefinition) -> None:

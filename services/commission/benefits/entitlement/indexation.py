@@ -28,6 +28,7 @@ from services.commission.benefits.entitlement.payment_handlers import (
 )
 from services.commission.benefits.entitlement.schedule import (
     CALCULATION_OBSTACLES,
+    add_departing_payments,
     calculate_payments,
     create_recalculator,
     replace_schedule,
@@ -199,11 +200,13 @@ async def _index_months(
     kept: list[CalculatedPayment] = [payment for payment in gives.schedule or () if payment.month not in known]
     if (indexed := replace_schedule(gives, [*kept, *known.values()])) != gives:
         calculator = create_recalculator(case, used, used.answers, entered, known.__contains__)
+        calculation = calculate_grant(calculator, gives.what, used.starts_on)
+        payments = calculate_payments(case, gives, calculator, used.starts_on, calculation)
         change = BenefitRecalculated(
             happened_at=work.now,
             since=min(known),
             gives=indexed,
-            calculation=calculate_grant(calculator, gives.what, used.starts_on),
+            calculation=add_departing_payments(calculation, payments, calculator.figures.values()),
             is_indexation=True,
         )
         work.record_integration_event(case.subject, await apply_recalculation(work, entitlement, change))

@@ -88,7 +88,8 @@ def list_provisional_months(gives: Giving, calculation: Calculation) -> set[date
     A month that was left out for another grant is not provisional. Only an official can grant it.
     """
     is_provisional = {figure.day: True for figure in calculation.figures if figure.provisional}
-    left_out = {payment.month for payment in calculation.payments} - {payment.month for payment in gives.schedule or ()}
+    calculated = {payment.month for payment in calculation.payments_by_formula}
+    left_out = calculated - {payment.month for payment in gives.schedule or ()}
     is_provisional |= dict.fromkeys(left_out, False)
     is_provisional |= {payment.month: payment.provisional for payment in gives.schedule or () if not payment.kept}
     return {month for month in is_provisional if is_provisional[month]}

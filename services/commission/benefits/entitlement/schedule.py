@@ -10,7 +10,7 @@ from shared.case.award import find_day_of_vote
 from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.successors import get_year_that_grant_counts_for
-from shared.contracts.calculation import CalculatedPayment, Calculation
+from shared.contracts.calculation import CalculatedPayment, Calculation, FigureUsed
 from shared.contracts.commission import Giving, Proposed
 from shared.procedure.basics import TrilingualName
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
@@ -97,6 +97,17 @@ def calculate_payments(
     if definition.up_to and definition.amount is not None:
         return [p.model_copy(update={"sum": f"{min(Decimal(p.sum), count):.2f}"}) for p in payments]
     return payments
+
+
+def add_departing_payments(
+    advice: Calculation, payments: Iterable[CalculatedPayment], figures: Iterable[FigureUsed]
+) -> Calculation:
+    """A grant that departs from the advice is indexed and reviewed like any other, by its payments and their figures."""
+    if advice.outcome == "grant":
+        return advice
+    due = tuple(payment for payment in payments if Decimal(payment.sum))
+    used = tuple(dict.fromkeys((*advice.figures, *figures)))
+    return advice.model_copy(update={"departing_payments": due, "figures": used})
 
 
 def select_payable_months(

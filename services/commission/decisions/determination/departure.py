@@ -14,8 +14,8 @@ from services.commission.benefits.confirmation.unconfirmed_grants import (
     queue_grant,
 )
 from services.commission.benefits.entitlement.eligibility import (
-    add_figures_of_sums,
     calculate_advice,
+    complete_advice_for_departure,
     require_free_month,
     require_grant_advised,
 )
@@ -77,8 +77,8 @@ async def accept_grant_or_departure(
         return calculation, None
     if calculation.outcome == "grant" and (not stated or {p.sum for p in calculation.payments} == {f"{stated:.2f}"}):
         raise NothingToDepartFrom
-    if benefit and not (stated or calculation.figures):
-        calculation = await add_figures_of_sums(work, case, calculation, benefit, at)
+    if benefit and benefit.has_schedule:
+        calculation = await complete_advice_for_departure(work, case, calculation, benefit, at, is_stated=bool(stated))
     return calculation, Departure(reasons=Personal(person=case.person, text=command.departure), sets_sum=bool(stated))
 
 

@@ -9,6 +9,7 @@ from itertools import groupby
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import collect_covered_months, find_earlier_grants
 from services.commission.benefits.entitlement.schedule import (
+    add_departing_payments,
     build_answers_missing_error,
     calculate_payments,
     create_recalculator,
@@ -92,6 +93,7 @@ async def recalculate_from_month(
         covered -= list_covered_months(gives, entitlement.months)
     payable = select_payable_months(case, definition, payments, covered - entitlement.months_covered_by_benefit)
     kept = (payment for payment in gives.schedule or () if not since <= payment.month < until)
+    calculation = add_departing_payments(calculation, payments, calculator.figures.values())
     return replace_schedule(gives, [*kept, *payable]), calculation
 
 
@@ -101,9 +103,8 @@ def list_recalculable_months(case: Case, gives: Giving) -> list[date]:
     months = {gives.first, *list_payment_months(gives), *list_period_starts(case)[1:]}
     months.update(list_months_lost_to_late_start(case, gives))
     if gives.every:
-        last = max(
-            [*months, find_last_imported_month(case) or date.min, *(payment.month for payment in decided.payments)]
-        )
+        calculated = (payment.month for payment in decided.payments_by_formula)
+        last = max([*months, find_last_imported_month(case) or date.min, *calculated])
         months.update(list_months_through((decided.starts_on or gives.first).replace(day=1), last, gives.every))
     return sorted(months)
 

@@ -105,7 +105,7 @@ def _find_calculation_of_sum(case: Case, month: date) -> Calculation:
     of_period = find_calculation_of_month(case, month)
     for change in reversed(list_recalculations(case)):
         latest = change.calculation
-        if latest and (latest is of_period or any(payment.month == month for payment in latest.payments)):
+        if latest and (latest is of_period or any(payment.month == month for payment in latest.payments_by_formula)):
             return _find_restored_calculation(case, change, month) or latest
     return of_period
 
@@ -116,7 +116,7 @@ def _find_restored_calculation(case: Case, change: BenefitRecalculated, month: d
         return None
     restored = next((payment for payment in change.gives.schedule or () if payment.month == month), None)
     calculations = [get_calculation_of_decision(case), *(one.calculation for one in list_recalculations(case))]
-    return next((one for one in reversed(calculations) if one and restored in one.payments), None)
+    return next((one for one in reversed(calculations) if one and restored in one.payments_by_formula), None)
 
 
 async def _check_period(

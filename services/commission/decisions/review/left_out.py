@@ -40,7 +40,7 @@ def list_months_left_out(case: Case, gives: Giving) -> list[date]:
         one for one in list_months_lost_to_late_start(case, gives) if find_calculation_of_month(case, one) is decided
     }
     for since, calculation in list_calculations_in_force(case).items():
-        advised = (payment.month for payment in calculation.payments if payment.month >= since)
+        advised = (payment.month for payment in calculation.payments_by_formula if payment.month >= since)
         lost.update(month for month in advised if find_calculation_of_month(case, month) is calculation)
     return sorted(lost.difference(list_payment_months(gives)))
 
