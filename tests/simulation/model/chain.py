@@ -422,6 +422,7 @@ class Chain:
         for (payer, _), payment in self.payments.items():
             is_other_month = month_by_case.get(payer) not in forgiven_months
             returned += payment.returned - Counter({ONCE: payment.returned[ONCE] * is_other_month})
+        returned[self.refund_slot] += returned.pop(REFUND, ZERO)
         return returned
 
     def _take_back(self, raised: Counter[date]) -> "Chain":

@@ -1,0 +1,20 @@
+- {do: wait, enter: {days: 30}}
+- {do: take-over, enter: {of: direct, number: person-1, cash: true, kind: case, step: determine, received_on: '2026-10-05'}, name: A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: intend-demand, at: intake A, enter: {sum: '4000.50'}}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: demand-repayment, at: intake A}
+- {do: record-return, at: benefit A, enter: {sum: '5000', reference: PP-86, surplus_confirmed: true}}
+- {do: complain, by: applicant, at: intake A, enter: {about: demand}}
+- {do: satisfy-complaint, at: intake A}
+- {do: register-complaint, by: colleague, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2, enter: {reasons: Text}}
+- {do: notify, at: notification A2}
+- {do: draw-pay-list, at: payments}
+- {do: take-return-back, by: colleague, at: benefit A}
+- {do: write-off-debt, by: colleague, at: benefit A2}
+- {do: record-sent-back, by: colleague, at: benefit A2, enter: {month: '2026-12-01', reference: PP-9}}
+- {do: undo-sent-back, at: benefit A2}
