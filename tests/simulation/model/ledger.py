@@ -156,11 +156,18 @@ class Ledger:
                 and month not in decision.kept_sums
             ):
                 causes.add(f"the formula fails in the period of {month:%Y-%m}")
-            if month in decision.overlooked:
+            if month in decision.overlooked and not self._lacks_only_the_dead(decider.chain, month):
                 causes.add(f"{month:%Y-%m} of {decision.case} lacks a change")
             if month in outdated:  # An official reviews a correction once, even if a stopped month resumes later.
                 causes.add(f"the {decision.figures[month]} are now {decider.find_corrected_figures(month)}")
         return causes
+
+    def _lacks_only_the_dead(self, chain: Chain, month: date) -> bool:
+        """A member need not be added from the month of their death."""
+        dead = {person for person, stop in self.reports if stop.ground == "death" and stop.month <= month}
+        *earlier, decision = chain.decisions
+        models = [decision.get_family(law.add_months(month, -1)), *(one.get_family(month) for one in earlier[-1:])]
+        return any(set() < set(one.people) ^ set(decision.get_family(month).people) <= dead for one in models)
 
     def keep_benefit(self, fact: Fact) -> None:
         """Members who are covered elsewhere are one cause, which is closed for the stopped months too."""

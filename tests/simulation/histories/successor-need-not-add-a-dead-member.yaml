@@ -1,0 +1,11 @@
+- {do: wait, enter: {days: 30}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, project.income: '100000', household: []}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: recalculate-benefit, at: commission A, enter: {answers.income: '0', since: day+0, household: [person-4], announce: true}}
+- {do: register-complaint, by: colleague, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: file-report, at: expertise A2, enter: {answers.income: '114000'}}
+- {do: tell-circumstance, at: payments, enter: {number: person-4, ground: death}}
+- {do: grant-departing, at: commission A2, enter: {departure_sum: '600000'}}
