@@ -70,9 +70,9 @@ commands:
   take-stop-back:
     title: {kk: "Қате тоқтатудың күшін жою", ru: "Отменить ошибочное прекращение", en: "Undo a mistaken stop"}
     effect:
-      kk: Осы іс бойынша тағайындалғанның бәрі, өткізіп алған айларды қоса, қайта күшіне енеді.
-      ru: Всё назначенное по этому делу снова в силе, включая пропущенные месяцы.
-      en: Everything granted in this case is valid again, including the missed months.
+      kk: Басқа тоқтату болмаса, осы іс бойынша тағайындалғанның бәрі, өткізіп алған айларды қоса, қайта күшіне енеді.
+      ru: Всё назначенное по этому делу снова в силе, включая пропущенные месяцы, если нет другого прекращения.
+      en: Everything granted in this case is valid again, including the missed months, unless another stop applies.
     done: {kk: "Тоқтатудың күші жойылды", ru: "Прекращение отменено", en: "The stop is undone"}
     fields:
       stop: {title: {kk: "Тоқтату", ru: "Прекращение", en: "The stop"}}
