@@ -376,7 +376,7 @@ class Ledger:
                 self._remove_stops(chain, stops)
 
     def resume(self, fact: Fact) -> None:
-        """A ground alone means a revocation, or its quashed stop, or else its earliest report."""
+        """A ground alone means a revocation, or else its earliest stop if that was quashed, or else its earliest report."""
         chain = self.get_chain(fact)
         won = self._list_won_matters(chain)
         may_name_revocation = fact.body["ground"] == law.CLAIMING_GROUND and "since" not in fact.body
@@ -389,9 +389,8 @@ class Ledger:
         since = arose and chain.find_first_stopped_month(Stop(arose, fact.body["ground"]))
         if not (stops := chain.find_stops(fact.case, fact.body["ground"], since)):
             raise Objection("it is not stopped on that ground")
-        if "since" not in fact.body:
-            quashed = [stop for matter in won for stop in matter if stop.ground == fact.body["ground"]]
-            stops = chain.find_reports_like(fact.case, quashed[0]) if quashed else {min(stops)}
+        if "since" not in fact.body and not any(matter & stops for matter in won):
+            stops = {min(stops)}
         self._undo_stops(fact, stops)
 
     def _list_won_matters(self, chain: Chain) -> list[set[Stop | str]]:
