@@ -159,7 +159,8 @@ class Ledger:
             if month in decision.overlooked and not self._lacks_only_the_dead(decider.chain, month):
                 causes.add(f"{month:%Y-%m} of {decision.case} lacks a change")
             if month in outdated:  # An official reviews a correction once, even if a stopped month resumes later.
-                causes.add(f"the {decision.figures[month]} are now {decider.find_corrected_figures(month)}")
+                figures = zip(decision.figures[month], decider.find_corrected_figures(month), strict=True)
+                causes.update(f"the figure {used} is now {present}" for used, present in figures if used != present)
         return causes
 
     def _lacks_only_the_dead(self, chain: Chain, month: date) -> bool:

@@ -1,0 +1,8 @@
+- {do: figure, enter: {days: 60, tenge: '37060'}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, project.born: '2025-12-15', household: []}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: mci, enter: {of: calculated, tenge: '4700'}}
+- {do: figure, enter: {days: 60, tenge: '39000.50'}}
+- {do: keep-benefit, at: commission A}
