@@ -146,10 +146,7 @@ class Ledger:
         outdated = decider.list_outdated_months()
         causes = {name_month_left_out(month, covered) for month, covered in decider.list_payable_months_left_out()}
         for month in decider.chain.entitled:
-            for person, stop in self.reports:
-                is_member = person in {*decision.get_family(month).people, *decision.get_people(month)}
-                if is_member and person != decider.chain.applicant and stop.ground == "death" and stop.month < month:
-                    causes.add(f"the member {person} has died")
+            causes |= self._name_deaths_of_members(decider.chain, month, before=month)
             if (
                 month in decision.provisional
                 and law.get_quarter(month) in self.lines
@@ -163,6 +160,12 @@ class Ledger:
                 causes.update(f"the figure {used} is now {present}" for used, present in figures if used != present)
         return causes
 
+    def _name_deaths_of_members(self, chain: Chain, month: date, before: date) -> set[str]:
+        decision = chain.decisions[-1]
+        members = {*decision.get_family(month).people, *decision.get_people(month)} - {chain.applicant}
+        dead = {person for person, stop in self.reports if stop.ground == "death" and stop.month < before}
+        return {f"the member {person} has died" for person in members & dead}
+
     def _lacks_only_the_dead(self, chain: Chain, month: date) -> bool:
         """A member need not be added from the month of their death."""
         dead = {person for person, stop in self.reports if stop.ground == "death" and stop.month <= month}
@@ -171,7 +174,7 @@ class Ledger:
         return any(set() < set(one.people) ^ set(decision.get_family(month).people) <= dead for one in models)
 
     def keep_benefit(self, fact: Fact) -> None:
-        """Members who are covered elsewhere are one cause, which is closed for the stopped months too."""
+        """A member's death, and members who are covered elsewhere, are each closed for the stopped months too."""
         chain = self.get_chain(fact)
         chain.reviewed |= self.list_causes_for_review(chain)
         if chain.kind == "calculated" and chain.decisions:
@@ -179,6 +182,8 @@ class Ledger:
             shown = [covered for _, covered in decider.list_payable_months_left_out()]
             unstopped = replace(decider, chain=replace(chain, stops=set())).list_payable_months_left_out()
             chain.reviewed |= {name_month_left_out(month, covered) for month, covered in unstopped if covered in shown}
+            for month in chain.entitled.keys() & {law.add_months(later, -1) for later in chain.granted}:
+                chain.reviewed |= self._name_deaths_of_members(chain, month, before=law.add_months(month, 1))
 
     def apply_corrected_figures(self, fact: Fact) -> None:
         chain = self.get_chain(fact)

@@ -1,0 +1,7 @@
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, household: [person-2]}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: send-registry, at: payments}
+- {do: keep-benefit, at: commission A}
+- {do: lift-circumstance, at: payments, enter: {why: mistaken}}
