@@ -1,6 +1,6 @@
 """Compares the product's deliveries with the simulation's record, and checks that a clerk is given the missing ones."""
 
-from datetime import datetime
+from datetime import date, datetime
 
 from tests.simulation.notices import Notice, NoticeRecord, add_working_days, parse_day
 from tests.simulation.office import Json
@@ -45,11 +45,12 @@ async def check_blocked_cases(record: NoticeRecord) -> None:
 
 
 def _check_delivery_agrees(record: NoticeRecord, case: KnownCase, shown: Json) -> None:
-    """The product may overlook a cabinet that was opened after the notice, which takes no time from the applicant."""
+    """The product may overlook a cabinet that it learned of after the notice, which takes no time from the applicant."""
     notice = Notice(shown["id"], parse_day(shown["sent_at"]))
     cabinet_since = record.cabinets.get(case.applicant)
     deliveries = [record.find_delivery(notice, cabinet_since)]
-    if cabinet_since and (cabinet_since >= notice.sent_on or shown["state"] not in AWAITED_STATES):
+    known_since = record.known_cabinets.get(case.applicant, date.max)
+    if cabinet_since and (known_since >= notice.sent_on or shown["state"] not in AWAITED_STATES):
         deliveries.append(record.find_delivery(notice, None))
     day = shown["delivered_at"] and parse_day(shown["delivered_at"])
     detail = f"the {shown['kind']} of {case.name} shows {shown['way']} on {day} instead of {deliveries[0]}"

@@ -57,6 +57,7 @@ class NoticeRecord:
     """Checks each right that an applicant loses to a time limit.
 
     - `cabinets`: since when each account can log in.
+    - `known_cabinets`: the day by which that had reached every service.
     - `limits`: the notice that started a time limit, by the case's name and the right.
     - `crossed`: the rights that the last command took too early, by the notice whose record was still on its way.
     - `situations`: counts what the history has met.
@@ -65,6 +66,7 @@ class NoticeRecord:
     world: World
     mail: MailServer
     cabinets: dict[str, date] = field(default_factory=dict)
+    known_cabinets: dict[str, date] = field(default_factory=dict)
     limits: dict[tuple[str, str], Notice] = field(default_factory=dict)
     crossed: dict[str, str] = field(default_factory=dict)
     moved_days: set[date] = field(default_factory=set)
@@ -134,6 +136,7 @@ class NoticeRecord:
         if system.is_settled:
             self._is_policy_in_transit = False
             self._records_in_transit.clear()
+            self.known_cabinets = dict.fromkeys(self.cabinets, self.world.today) | self.known_cabinets
 
     def _note_notice(self, case: KnownCase, event: Json, notice: Notice) -> None:
         earlier_draft = self.limits.get((case.name, "contract")) if event["type"] == "ContractDrawn" else None
