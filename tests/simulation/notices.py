@@ -57,7 +57,7 @@ class NoticeRecord:
     """Checks each right that an applicant loses to a time limit.
 
     - `cabinets`: since when each account can log in.
-    - `known_cabinets`: the day by which that had reached every service.
+    - `known_cabinets`: the day by which every service knew that the account can log in.
     - `limits`: the notice that started a time limit, by the case's name and the right.
     - `crossed`: the rights that the last command took too early, by the notice whose record was still on its way.
     - `situations`: counts what the history has met.

@@ -170,8 +170,8 @@ class Ledger:
         """A member need not be added from the month of their death."""
         dead = {person for person, stop in self.reports if stop.ground == "death" and stop.month <= month}
         *earlier, decision = chain.decisions
-        models = [decision.get_family(law.add_months(month, -1)), *(one.get_family(month) for one in earlier[-1:])]
-        return any(set() < set(one.people) ^ set(decision.get_family(month).people) <= dead for one in models)
+        others = [decision.get_family(law.add_months(month, -1)), *(one.get_family(month) for one in earlier[-1:])]
+        return any(set() < set(one.people) ^ set(decision.get_family(month).people) <= dead for one in others)
 
     def keep_benefit(self, fact: Fact) -> None:
         """A member's death, and members who are covered elsewhere, are each closed for the stopped months too."""
