@@ -48,7 +48,7 @@ class Decision:
     The months of `left_out` were covered by another grant.
     A plain sum is `count` times `mci`.
     `changes` has each recalculation, followed by the older ones that were undone after it. `overlooked` has the months
-    that lack an earlier period's or case's change.
+    that lack an earlier period's or case's change, each with the people and columns that it lacks.
     """
 
     case: str
@@ -68,7 +68,7 @@ class Decision:
     changes: dict[str, list[Change]] = field(default_factory=dict)
     kept_sums: Sums = field(default_factory=dict)
     kept_people: dict[date, set[str]] = field(default_factory=dict)
-    overlooked: set[date] = field(default_factory=set)
+    overlooked: dict[date, set[tuple[str, str]]] = field(default_factory=dict)
 
     def get_family(self, slot: date) -> Family:
         return self.families[max(since for since in self.families if since <= slot)]

@@ -92,14 +92,15 @@ class Decider:
             decision.provisional.discard(last)
             decision.kept_sums[last] = decision.sums[last]
 
-    def find_overlooked_months(self, decision: Decision, before: Decision) -> set[date]:
+    def find_overlooked_months(self, decision: Decision, before: Decision) -> dict[date, set[tuple[str, str]]]:
         """A successor need not repeat a quashed reduction."""
         quashed = [before.changes[key][0] for key in before.changes if key in self.chain.quashed_reductions]
-        months = set()
+        own = set(decision.families[ONCE].people)
+        months = {}
         for month in decision.sums:
             people = set(_take_changes_back(before.get_family(month), month, quashed).people)
-            if set(before.families[ONCE].people) == set(decision.families[ONCE].people) != people:
-                months.add(month)
+            if set(before.families[ONCE].people) == own != people:
+                months[month] = {(person, "is_member") for person in own ^ people}
         return months
 
     def _grant_fixed_sum(self, decision: Decision, body: dict[str, Any], today: date) -> None:
@@ -211,8 +212,8 @@ class Decider:
         end = min((start for start in decision.families if start > since), default=date.max)
         decision.overlooked.clear()
         later = decision.families.get(end) if since >= min(decision.first_sums) else None
-        if later and later.lacks_change(current.get_family(since), family):
-            decision.overlooked.add(end)
+        if later and (lacking := later.find_lacking_edits(current.get_family(since), family)):
+            decision.overlooked[end] = set(lacking)
         decision.families[since] = family
         is_refused = self._is_refused(decision, since)
         added = set(family.people) - set(current.get_family(since).people)

@@ -126,10 +126,10 @@ class Family:
     def leave_out(self, people: set[str]) -> "Family":
         return self.edit({(person, "is_member"): None for person in people})
 
-    def lacks_change(self, old: "Family", new: "Family") -> bool:
-        """Return whether this family still has a value that was changed from `old` to `new`."""
+    def find_lacking_edits(self, old: "Family", new: "Family") -> Cells:
+        """Return the edits from `old` to `new` of the values that this family still has."""
         edits = {key: value for key, value in old.find_edits(new).items() if self.cells.get(key) == old.cells.get(key)}
-        return bool(self.find_edits(self.edit(edits)))
+        return self.find_edits(self.edit(edits))
 
     def take_back(self, edits: Cells, before: "Family") -> "Family":
         """A cell that has been changed again stays."""

@@ -153,7 +153,7 @@ class Ledger:
                 and month not in decision.kept_sums
             ):
                 causes.add(f"the formula fails in the period of {month:%Y-%m}")
-            if month in decision.overlooked and not self._lacks_only_the_dead(decider.chain, month):
+            if self._lacks_a_change(decision, month):
                 causes.add(f"{month:%Y-%m} of {decision.case} lacks a change")
             if month in outdated:  # An official reviews a correction once, even if a stopped month resumes later.
                 figures = zip(decision.figures[month], decider.find_corrected_figures(month), strict=True)
@@ -166,12 +166,11 @@ class Ledger:
         dead = {person for person, stop in self.reports if stop.ground == "death" and stop.month < before}
         return {f"the member {person} has died" for person in members & dead}
 
-    def _lacks_only_the_dead(self, chain: Chain, month: date) -> bool:
+    def _lacks_a_change(self, decision: Decision, month: date) -> bool:
         """A member need not be added from the month of their death."""
         dead = {person for person, stop in self.reports if stop.ground == "death" and stop.month <= month}
-        *earlier, decision = chain.decisions
-        others = [decision.get_family(law.add_months(month, -1)), *(one.get_family(month) for one in earlier[-1:])]
-        return any(set() < set(one.people) ^ set(decision.get_family(month).people) <= dead for one in others)
+        lacking = decision.overlooked.get(month, set())
+        return any(person not in dead or (person, "is_member") not in lacking for person, _ in lacking)
 
     def keep_benefit(self, fact: Fact) -> None:
         """A member's death, and members who are covered elsewhere, are each closed for the stopped months too."""
@@ -419,7 +418,8 @@ class Ledger:
         chain.quashed_reductions |= chain.contested[fact.body["complaint"]]
         for before, successor in pairwise(chain.decisions):
             if successor.overlooked and before.case == fact.case != successor.case:
-                successor.overlooked &= self.build_decider(chain).find_overlooked_months(successor, before)
+                left = self.build_decider(chain).find_overlooked_months(successor, before)
+                successor.overlooked = {month: left[month] for month in successor.overlooked.keys() & left}
 
     def quash(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
