@@ -35,6 +35,10 @@ month-freed:
   kk: "Мына айлар басқа тағайындауға байланысты төленбеген еді, ал қазір ол бұл айларды қамтымайды: {months}."
   ru: "Эти месяцы не были оплачены из-за другого назначения, а теперь оно их не покрывает: {months}."
   en: "These months were left out because of another grant, which no longer covers them: {months}."
+sum-differs:
+  kk: "Мына айлар үшін қазіргі есеп тағайындалған сомамен сәйкес келмейді: {months}."
+  ru: "За эти месяцы расчёт больше не совпадает с назначенной суммой: {months}."
+  en: "For these months, the calculation no longer matches the sum that was granted: {months}."
 list-outdated:
   kk: "АЕК қазір {new:money} теңге, ал тізім {old:money} теңгемен тағайындалған. Әр адамға {right:money} теңге орнына {granted:money} теңге тағайындалды."
   ru: "МРП теперь равен {new:money} тенге, а по списку взято {old:money} тенге. Каждому назначено {granted:money} тенге вместо {right:money}."

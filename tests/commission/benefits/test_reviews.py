@@ -1,5 +1,6 @@
 """Three people with 180,000 tenge of income in a quarter get 60,000 a month from April to June, at a line of 40,000."""
 
+from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -7,6 +8,8 @@ from uuid import UUID, uuid4
 
 import pytest
 
+from services.commission.benefits.entitlement import eligibility, indexation
+from services.commission.decisions.recalculation import calculation
 from services.commission.decisions.review import subscription
 from services.intake.cases.takeover.claims import find_claim
 from services.intake.cases.takeover.projections import list_all_members
@@ -443,9 +446,21 @@ async def test_refusal_without_a_result_is_reviewed_once_there_is_one(
     assert await list_causes(district) == (["refusal-not-calculated"] if is_reviewed else [])
 
 
+@pytest.fixture(params=["1.2.0", "today"])
+def departures(request: pytest.FixtureRequest) -> Iterator[pytest.MonkeyPatch]:
+    """Departures are stored as that release stores them, until the test undoes this patch."""
+    with pytest.MonkeyPatch.context() as patch:
+        for module in (eligibility, indexation, calculation) if request.param == "1.2.0" else ():
+            patch.setattr(module, "add_departing_payments", lambda advice, *_: advice)
+        yield patch
+
+
 @pytest.mark.parametrize("later", ["nothing", "recalculation", "indexation"])
-async def test_departure_from_a_refusal_is_reviewed_for_the_figures_of_its_sums(district: District, later: str) -> None:
+async def test_departure_from_a_refusal_is_reviewed_for_the_figures_of_its_sums(
+    only_district: District, departures: pytest.MonkeyPatch, later: str
+) -> None:
     """The ground uses no figure. Six months reach into the third quarter, whose line comes later."""
+    district = only_district  # The shared service would keep that line for the next test.
     benefit = BENEFITS[0] | {"times": 6}
     await district.publish_edition(False, what=[benefit], fields=FIELDS, grounds=[LARGE_FAMILY], once_a_year=None)
     family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(2))
@@ -455,6 +470,7 @@ async def test_departure_from_a_refusal_is_reviewed_for_the_figures_of_its_sums(
     quarter = 7 if later == "indexation" else 4
     await enter_figure(district, "40000.00", month=7)
     assert await list_causes(district) == []
+    departures.undo()
     await enter_figure(district, "43000.00", month=quarter)
     assert await list_causes(district) == ["figure-corrected"]
     await district.office.post_ok(HEAD, f"{district.payments_path}/figure-corrections")
@@ -465,7 +481,7 @@ async def test_departure_from_a_refusal_is_reviewed_for_the_figures_of_its_sums(
 
 @pytest.mark.parametrize(("stated", "raised"), [({}, 69), ({"departure_sum": "50000"}, 50)])
 async def test_month_that_a_departure_left_out_is_reviewed_and_not_raised(
-    district: District, stated: dict[str, str], raised: int
+    district: District, departures: pytest.MonkeyPatch, stated: dict[str, str], raised: int
 ) -> None:
     """The child is in another household in June, until that household is corrected."""
     await district.publish_edition(False, what=BENEFITS, fields=FIELDS, grounds=[LARGE_FAMILY], once_a_year=None)
@@ -474,12 +490,54 @@ async def test_month_that_a_departure_left_out_is_reviewed_and_not_raised(
     await recalculate(district, other, 6, CHILD, income=0)
     family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(2))
     await district.office.post_ok(HEAD, f"/determinations/{family}/grant", what="help", departure="-", **stated)
+    departures.undo()
     await recalculate(district, other, 6, income=0)
     assert await list_causes(district) == ["month-freed"]
     assert await keep(district, family) is None
     await enter_figure(district, "43000.00")
     await district.office.post_ok(HEAD, f"{district.payments_path}/figure-corrections")
     assert await get_thousands(district, family) == [raised] * 2
+
+
+@pytest.mark.parametrize(
+    ("ground", "second_line"),
+    [
+        (LARGE_FAMILY, "38000.00"),
+        (LARGE_FAMILY, "19000.00"),
+        (LARGE_FAMILY | {"when": "1 / (mci - mci) > 0"}, "38000.00"),
+    ],
+    ids=["lower", "formula fails", "ground fails"],
+)
+async def test_kept_departure_is_reviewed_again_for_another_correction(
+    district: District, departures: pytest.MonkeyPatch, ground: dict[str, Any], second_line: str
+) -> None:
+    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, grounds=[ground], once_a_year=None)
+    family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(2))
+    await district.office.post_ok(HEAD, f"/determinations/{family}/grant", what="help", departure="-")
+    departures.undo()
+    assert await list_causes(district) == []
+    for line in ("39000.00", second_line):
+        await enter_figure(district, line)
+        assert await list_causes(district) == ["figure-corrected"]
+        [cause] = (await district.office.get_json(HEAD, f"/applications/{family}/benefit-review"))["causes"]
+        assert cause["since"] == "2016-04-01"
+        assert await keep(district, family) is None
+        assert await list_causes(district) == []
+    assert await get_thousands(district, family) == [60] * 3
+
+
+async def test_departure_is_reviewed_again_when_its_reduction_is_quashed(
+    district: District, departures: pytest.MonkeyPatch
+) -> None:
+    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, grounds=[LARGE_FAMILY], once_a_year=None)
+    family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(2))
+    await district.office.post_ok(HEAD, f"/determinations/{family}/grant", what="help", departure="-")
+    departures.undo()
+    await enter_figure(district, "39000.00")
+    assert await follow_review(district, family) == [57, 57, 57]
+    await undo_reduction(district, family)
+    assert await get_thousands(district, family) == [60, 60, 60]
+    assert await list_causes(district) == ["figure-corrected"]
 
 
 async def test_review_opens_again_when_a_lower_figure_is_quashed(district: District) -> None:

@@ -2,6 +2,7 @@
 
 from bisect import bisect_right
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from datetime import date
 from functools import partial
 from itertools import groupby
@@ -32,11 +33,11 @@ from shared.case.money.recalculations import (
     list_period_starts,
 )
 from shared.contracts.calculation import Calculation
-from shared.contracts.commission import Giving
+from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.intake import Relative
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answers import CalculatorFactory, check_answers
-from shared.procedure.calculation import calculate_grant
+from shared.procedure.calculation import CALCULATION_FAILURES, calculate_grant
 from shared.procedure.calculator import list_months_through
 from shared.procedure.format import Procedure
 from shared.rules.evaluation import Unknown
@@ -83,7 +84,7 @@ async def recalculate_from_month(
     calculation = calculate_grant(calculator, gives.what, starts_on)
     if calculation.outcome == "incomplete":
         raise build_answers_missing_error(case, calculation.missing)
-    has_ended = set(calculation.grounds) - set(decided.grounds) or (decided.what and not calculation.what)
+    has_ended = _ends_payments(calculation, decided)
     payments = [] if has_ended else calculate_payments(case, gives, calculator, starts_on, calculation)
     months = [] if has_ended else calculator.list_payment_months(definition, starts_on)
     if since not in list_payment_months(gives) and (isinstance(months, Unknown) or since not in months):
@@ -97,13 +98,35 @@ async def recalculate_from_month(
     return replace_schedule(gives, [*kept, *payable]), calculation
 
 
+def _ends_payments(calculation: Calculation, decided: Calculation) -> bool:
+    return bool(set(calculation.grounds) - set(decided.grounds) or (decided.what and not calculation.what))
+
+
+def is_departure_without_payments(case: Case, used: Calculation) -> bool:
+    """Releases before 1.3.0 stored neither the months nor the figures of a grant that departed from its calculation."""
+    if used.outcome == "grant" or used.departing_payments:
+        return False
+    decision = case.get_latest_event(ApplicationDetermined)
+    return bool(decision and decision.departure) and not _ends_payments(used, get_calculation_of_decision(case))
+
+
+def list_calculated_months(case: Case, gives: Giving, used: Calculation) -> list[date]:
+    """Return the formula's months, including those that were left out for another grant."""
+    if is_departure_without_payments(case, used):
+        calculator = create_recalculator(case, used, used.answers, {}, lambda _: True)
+        with suppress(*CALCULATION_FAILURES):
+            months = calculator.list_payment_months(get_benefit_definition(case.procedure, gives), used.starts_on)
+            return [] if isinstance(months, Unknown) else months
+    return [payment.month for payment in used.payments_by_formula]
+
+
 def list_recalculable_months(case: Case, gives: Giving) -> list[date]:
     """Include the months of the decision that have no payment now, because new answers may give them one."""
     decided = get_calculation_of_decision(case)
     months = {gives.first, *list_payment_months(gives), *list_period_starts(case)[1:]}
     months.update(list_months_lost_to_late_start(case, gives))
     if gives.every:
-        calculated = (payment.month for payment in decided.payments_by_formula)
+        calculated = list_calculated_months(case, gives, decided)
         last = max([*months, find_last_imported_month(case) or date.min, *calculated])
         months.update(list_months_through((decided.starts_on or gives.first).replace(day=1), last, gives.every))
     return sorted(months)

@@ -20,6 +20,7 @@ CauseKind = Literal[
     "month-freed",
     "list-outdated",
 ]
+SUM_DIFFERS_TEXT = "sum-differs"
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +31,7 @@ class Cause:
     - `edits`: the months concerned, each with the edits that would bring its facts up to date.
     - `params`: the placeholders of its text.
     - `left_on`: the day on which a member left the household, if that is the change.
+    - `text`: replaces the text of its kind, if the details that this would name were not stored.
     """
 
     kind: CauseKind
@@ -37,6 +39,7 @@ class Cause:
     edits: dict[date, Edits]
     params: dict[str, object] = field(default_factory=dict)
     left_on: date | None = None
+    text: str | None = None
 
     @property
     def key(self) -> str:
@@ -48,4 +51,5 @@ class Cause:
 
     def describe(self, language: Language) -> str:
         months = format_month_run(sorted(self.edits), language)
-        return load_display_names("review-causes")[self.kind].render(language, {**self.params, "months": months})
+        text = load_display_names("review-causes")[self.text or self.kind]
+        return text.render(language, {**self.params, "months": months})

@@ -10,11 +10,20 @@ from services.commission.benefits.entitlement.earlier_grants import (
     find_earlier_grants,
     find_kept_months_with_moved_members,
 )
-from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES, replace_schedule
-from services.commission.decisions.recalculation.calculation import recalculate_from_month, split_into_periods
+from services.commission.benefits.entitlement.schedule import (
+    CALCULATION_OBSTACLES,
+    calculate_payments,
+    create_recalculator,
+    replace_schedule,
+)
+from services.commission.decisions.recalculation.calculation import (
+    is_departure_without_payments,
+    recalculate_from_month,
+    split_into_periods,
+)
 from services.commission.decisions.recalculation.corrected_index import apply_corrected_index, get_day_of_decision
 from services.commission.decisions.recalculation.refusals import MonthOutsideBenefit
-from services.commission.decisions.review.causes import Cause, CauseKind
+from services.commission.decisions.review.causes import SUM_DIFFERS_TEXT, Cause, CauseKind
 from services.commission.decisions.review.left_out import list_months_left_out
 from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_definition
@@ -50,6 +59,11 @@ class FigureCheck:
         cause = build_figure_cause("figure-corrected", used, tenge, months)
         self.causes.setdefault(cause.origin, cause).edits.update(cause.edits)
 
+    def add_cause_without_figure(self, month: date, calculated: Decimal | None) -> None:
+        """Once it is closed, only another `calculated` sum opens it again."""
+        cause = Cause("figure-corrected", f"sum {calculated}", {}, text=SUM_DIFFERS_TEXT)
+        self.causes.setdefault(cause.origin, cause).edits[month] = {}
+
 
 def build_figure_cause(kind: CauseKind, used: FigureUsed, tenge: Decimal, months: Iterable[date]) -> Cause:
     params = {"figure": get_reference_amount_title(used.code), "old": used.tenge, "new": f"{tenge:.2f}"}
@@ -68,14 +82,37 @@ async def check_figures(work: UnitOfWork, case: Case, entitlement: Entitlement, 
         return await _check_multiple_of_index(work, case, entitlement.gives, months)
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
     left_out = list_months_left_out(case, entitlement.gives)
+    outdated = _find_outdated_sums_without_figures(case, entitlement.gives, entered)
     check = FigureCheck()
     for period in split_into_periods(case, months):
         changed = {
             month: {} if month in left_out else _find_changed_figures_of_month(case, month, entered) for month in period
         }
-        if any(changed.values()):
-            await _check_period(work, case, entitlement, changed, check)
+        if any(changed.values()) or outdated.keys() & period:
+            await _check_period(work, case, entitlement, changed, outdated, check)
     return check
+
+
+def _find_outdated_sums_without_figures(
+    case: Case, gives: Giving, entered: OperatorEnteredReferenceAmounts
+) -> dict[date, Decimal | None]:
+    """Where the figures were not stored, compare the sums. Return today's sum, or None if the formula fails now."""
+    outdated: dict[date, Decimal | None] = {}
+    if get_calculation_of_decision(case).outcome == "grant":
+        return outdated
+    for payment in (one for one in gives.schedule or () if not (one.stated or one.provisional)):
+        if not is_departure_without_payments(case, _find_calculation_of_sum(case, payment.month)):
+            continue
+        used = find_calculation_of_month(case, payment.month)
+        calculator = create_recalculator(case, used, used.answers, entered, payment.month.__eq__)
+        try:
+            for now in calculate_payments(case, gives, calculator, used.starts_on):
+                if not now.provisional and _find_difference(payment, Decimal(now.sum)):
+                    outdated[payment.month] = Decimal(now.sum)
+        except CALCULATION_OBSTACLES:
+            if not payment.kept:
+                outdated[payment.month] = None
+    return outdated
 
 
 async def _check_multiple_of_index(work: UnitOfWork, case: Case, gives: Giving, months: Sequence[date]) -> FigureCheck:
@@ -116,7 +153,10 @@ def _find_restored_calculation(case: Case, change: BenefitRecalculated, month: d
         return None
     restored = next((payment for payment in change.gives.schedule or () if payment.month == month), None)
     calculations = [get_calculation_of_decision(case), *(one.calculation for one in list_recalculations(case))]
-    return next((one for one in reversed(calculations) if one and restored in one.payments_by_formula), None)
+    latest_first = [one for one in reversed(calculations) if one]
+    sources = [one for one in latest_first if restored in one.payments_by_formula]
+    sources += [one for one in latest_first if restored and is_departure_without_payments(case, one)]
+    return next(iter(sources), None)
 
 
 async def _check_period(
@@ -124,6 +164,7 @@ async def _check_period(
     case: Case,
     entitlement: Entitlement,
     changed: dict[date, dict[FigureUsed, Decimal]],
+    outdated: dict[date, Decimal | None],
     check: FigureCheck,
 ) -> None:
     """Provisional figures are left to the indexation, unless the formula fails with their final values."""
@@ -136,6 +177,8 @@ async def _check_period(
         for month, figures in changed.items():
             for figure, tenge in figures.items():
                 check.add_cause(figure, tenge, [month])
+            if month in outdated and not figures:
+                check.add_cause_without_figure(month, outdated[month])
         return
     present = (check.indexations[-1].gives if check.indexations else None) or entitlement.gives
     payments = {payment.month: payment for payment in present.schedule or ()}
@@ -148,11 +191,14 @@ async def _check_period(
         corrected = [figure for figure in figures if not figure.provisional]
         if month in payments and payments[month].kept:  # Only a final sum replaces it. Earlier releases indexed none.
             corrected = [] if month in provisional | frozen else list(figures)
-        if corrected and (difference := _find_difference(payments.get(month), sums.get(month, Decimal(0)))):
+        may_be_outdated = corrected or (month in outdated and month not in frozen)
+        if may_be_outdated and (difference := _find_difference(payments.get(month), sums.get(month, Decimal(0)))):
             check.only_raises &= difference > 0
             payments |= {payment.month: payment for payment in gives.schedule or () if payment.month == month}
             for figure in corrected:
                 check.add_cause(figure, figures[figure], [month])
+            if not corrected:
+                check.add_cause_without_figure(month, outdated[month])
     if (indexed := replace_schedule(present, payments.values())) != present:
         check.indexations.append(
             BenefitRecalculated(

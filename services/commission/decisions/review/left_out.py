@@ -6,7 +6,12 @@ from itertools import groupby
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
-from services.commission.decisions.recalculation.calculation import recalculate_from_month, split_into_periods
+from services.commission.decisions.recalculation.calculation import (
+    is_departure_without_payments,
+    list_calculated_months,
+    recalculate_from_month,
+    split_into_periods,
+)
 from services.commission.decisions.recalculation.facts import (
     Facts,
     apply_edits,
@@ -16,7 +21,7 @@ from services.commission.decisions.recalculation.facts import (
 )
 from services.commission.decisions.recalculation.household import find_covered_members
 from services.commission.decisions.recalculation.refusals import MonthOutsideBenefit
-from services.commission.decisions.review.causes import Cause, CauseKind
+from services.commission.decisions.review.causes import SUM_DIFFERS_TEXT, Cause, CauseKind
 from shared.case.case import Case
 from shared.case.entered_answers import AnswersNotValid
 from shared.case.money.payment_status import list_payment_months
@@ -40,7 +45,7 @@ def list_months_left_out(case: Case, gives: Giving) -> list[date]:
         one for one in list_months_lost_to_late_start(case, gives) if find_calculation_of_month(case, one) is decided
     }
     for since, calculation in list_calculations_in_force(case).items():
-        advised = (payment.month for payment in calculation.payments_by_formula if payment.month >= since)
+        advised = (month for month in list_calculated_months(case, gives, calculation) if month >= since)
         lost.update(month for month in advised if find_calculation_of_month(case, month) is calculation)
     return sorted(lost.difference(list_payment_months(gives)))
 
@@ -60,7 +65,7 @@ async def find_causes_in_months_left_out(
         *_, latest = (list(months) for _, months in groupby(period, payable.get))
         paid_later = [month for month in entitlement.months if month > latest[0]]
         is_followed = len(split_into_periods(case, [latest[0], *paid_later])[0]) > 1
-        causes.append(_build_cause(latest, payable[latest[0]], is_followed=is_followed))
+        causes.append(_build_cause(case, latest, payable[latest[0]], is_followed=is_followed))
     return causes
 
 
@@ -73,9 +78,11 @@ async def _would_be_paid(work: UnitOfWork, case: Case, entitlement: Entitlement,
     return month in list_payment_months(gives)
 
 
-def _build_cause(months: list[date], covered: list[Relative], *, is_followed: bool) -> Cause:
+def _build_cause(case: Case, months: list[date], covered: list[Relative], *, is_followed: bool) -> Cause:
     """If a paid month of the same period follows, removing the members would lower it, so the form is not filled in."""
     kind: CauseKind = "member-covered-elsewhere" if covered else "month-freed"
     origin = " ".join([*map(str, months), *(member.mark for member in covered)])
     edits = dict.fromkeys(months, {} if is_followed else build_removal(covered))
-    return Cause(kind, origin, edits, {"names": [member.name.text for member in covered]})
+    may_have_been_zero = not covered and is_departure_without_payments(case, find_calculation_of_month(case, months[0]))
+    names = [member.name.text for member in covered]
+    return Cause(kind, origin, edits, {"names": names}, text=SUM_DIFFERS_TEXT if may_have_been_zero else None)
