@@ -63,6 +63,7 @@ class Calculation(Contract):
     - `grounds`, `excluded_grounds`: the grounds of refusal whose conditions are true, and those whose conditions are false.
     - `payments`: those above zero. They are empty unless the outcome is `grant`.
     - `departing_payments`: those that the formula gives with another outcome, for a grant that departs from it.
+      It is absent if the formula had no result, and in the events of releases before 1.3.0.
     - `omitted_lines`: the number of `lines` that were left out, because an event's size is limited.
     """
 
@@ -75,7 +76,7 @@ class Calculation(Contract):
     excluded_grounds: tuple[str, ...] = ()
     missing: tuple[str, ...] = ()
     payments: tuple[CalculatedPayment, ...] = ()
-    departing_payments: tuple[CalculatedPayment, ...] = Field(default=(), exclude_if=lambda payments: not payments)
+    departing_payments: tuple[CalculatedPayment, ...] | None = Field(default=None, exclude_if=lambda due: due is None)
     total: str = "0.00"
     answers: dict[str, str] = Field(default_factory=dict)
     figures: tuple[FigureUsed, ...] = ()
@@ -84,7 +85,7 @@ class Calculation(Contract):
 
     @property
     def payments_by_formula(self) -> tuple[CalculatedPayment, ...]:
-        return self.payments or self.departing_payments
+        return self.payments or self.departing_payments or ()
 
 
 class ExplainedSum(Contract):

@@ -1,6 +1,5 @@
 """Three people with 180,000 tenge of income in a quarter get 60,000 a month from April to June, at a line of 40,000."""
 
-from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -8,36 +7,38 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from services.commission.benefits.entitlement import eligibility, indexation
-from services.commission.decisions.recalculation import calculation
 from services.commission.decisions.review import subscription
 from services.intake.cases.takeover.claims import find_claim
 from services.intake.cases.takeover.projections import list_all_members
-from shared.case.money.payment_status import get_granted_sum_by_month
-from shared.case.money.recalculations import find_household_of_month, get_current_benefit
-from shared.contracts.intake import ApplicantErased, FigureSet, OfficialNamed
+from shared.case.money.recalculations import find_household_of_month
+from shared.contracts.intake import ApplicantErased, OfficialNamed
 from shared.contracts.personal import Personal
 from shared.contracts.successors import DecisionCancelled
 from shared.kernel.commands import chunks
-from tests.commission.calculated import MONTHLY, NAMED, require_journal_to_agree
+from tests.commission.calculated import require_journal_to_agree
 from tests.commission.debts import undo_reduction
 from tests.commission.district import IINS, District
-from tests.commission.lists import load_memorial_days_edition
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
+from tests.commission.reviews import (
+    BENEFITS,
+    CHILD,
+    FIELDS,
+    NEWBORN,
+    SHORTFALL,
+    SPOUSE,
+    build_answers,
+    enter_figure,
+    follow_review,
+    get_thousands,
+    keep,
+    list_causes,
+    recalculate,
+    set_up_district,
+)
 from tests.commission.revocations import complain, decide
 from tests.commission.successors import TITLE, create_successor, grant, load_current_case, replace_grant
-from tests.support.waiting import eventually
 
-COLUMNS = [{"code": "income", "type": "tenge", **NAMED}, {"code": "home", "type": "yes-no", **NAMED}]
-FIELDS = [{"code": "household", "type": "rows", "fields": COLUMNS, **NAMED}]
-SHORTFALL = "count(household.home) * poverty_line - sum(household.income) / 3"
 FAILING = "1 / (poverty_line - 40000)"
-BENEFITS = [
-    {"code": "help", "amount": SHORTFALL, "family": True, "indexed": True, "times": 3, **MONTHLY},
-    {"code": "fixed", "mci": "10", **TITLE},
-]
-LARGE_FAMILY = {"code": "large", "when": "count(household.home) > 2", **TITLE}
-SPOUSE, CHILD, NEWBORN = 1, 2, 3
 
 
 @pytest.fixture
@@ -51,83 +52,10 @@ async def only_district(own_office: CommissionDriver, monkeypatch: pytest.Monkey
     return await set_up_district(own_office, monkeypatch)
 
 
-async def set_up_district(office: CommissionDriver, monkeypatch: pytest.MonkeyPatch) -> District:
-    monkeypatch.setattr(subscription, "PAUSE_BETWEEN_BATCHES_SECONDS", 0)
-    office.grants.clear()
-    district = await District(office, applicant_kind="citizen").set_up()
-    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, once_a_year=None)
-    await enter_figure(district, "40000.00")
-    return district
-
-
-async def enter_figure(district: District, tenge: str, code: str = "poverty-line", month: int = 4) -> None:
-    figure = FigureSet(
-        happened_at=district.office.clock.at, figure=code, since=date(2016, month, 1), tenge=tenge, source="-"
-    )
-    await district.office.deliver_event("intake", f"figures:{load_memorial_days_edition().edition.act.code}", figure)
-
-
-def build_answers(members: int, income: int = 180_000) -> dict[str, str]:
-    incomes = {f"household.{row}.income": f"{tenge}.00" for row, tenge in enumerate([income, *[0] * members], 1)}
-    return incomes | {path.replace("income", "home"): "true" for path in incomes}
-
-
 async def grant_family(district: District, applicant: int = 0, what: str = "help") -> UUID:
     family = await district.create_application(*range(applicant, applicant + 3), answers=build_answers(2))
     assert await grant(district, family, what) is None
     return family
-
-
-async def recalculate(
-    district: District, family: UUID, month: int, *members: int, income: int = 180_000, **more: bool
-) -> None:
-    await district.office.post_ok(
-        HEAD,
-        f"/determinations/{family}/recalculations",
-        since=f"2016-{month:02}-01",
-        answers=build_answers(len(members), income),
-        household=[{"number": IINS[member], "name": "Айгүл Серікқызы Омарова"} for member in members],
-        reasons="-",
-        **more,
-    )
-
-
-async def list_causes(district: District) -> list[str]:
-    await eventually(lambda: subscription.get_review_list(district.office.node).wait_until_current(1))
-    page = await district.office.get_json(EXECUTOR, "/benefit-reviews")
-    return [kind for item in page["items"] for kind in item["kinds"]]
-
-
-async def get_thousands(district: District, family: UUID) -> list[float]:
-    gives = get_current_benefit(await load_current_case(district, family))
-    assert gives
-    return [float(tenge / 1000) for tenge in get_granted_sum_by_month(gives).values()]
-
-
-async def follow_review(district: District, family: UUID) -> list[float]:
-    """Send the review's form as it is filled in, until the task has ended. Return the sums in thousands of tenge."""
-    for _ in range(3):
-        offers = await district.office.get_json(HEAD, f"/applications/{family}/commands?command=recalculate-benefit")
-        if not (offer := next((one for one in offers if one["item"] == "review"), None)):
-            break
-        form = offer["form"]["properties"]
-        cells = form["answers"]["properties"]["household"]["default"]
-        await district.office.post_ok(
-            HEAD,
-            f"/determinations/{family}/recalculations",
-            since=form["since"].get("default") or form["since"]["const"],
-            answers={f"household.{cell}": text for cell, text in cells.items() if cell},
-            household=form["household"]["default"],
-            reasons="-",
-        )
-    assert await list_causes(district) == []
-    return await get_thousands(district, family)
-
-
-async def keep(district: District, family: UUID, **fields: Any) -> str | None:
-    path = f"/applications/{family}/benefit-review/closure"
-    response = await district.office.post(HEAD, path, reasons="Checked at home", **fields)
-    return None if response.is_success else str(response.json()["code"])
 
 
 @pytest.mark.parametrize(
@@ -444,100 +372,6 @@ async def test_refusal_without_a_result_is_reviewed_once_there_is_one(
     assert await list_causes(district) == []
     await enter_figure(district, "43000.00")
     assert await list_causes(district) == (["refusal-not-calculated"] if is_reviewed else [])
-
-
-@pytest.fixture(params=["1.2.0", "today"])
-def departures(request: pytest.FixtureRequest) -> Iterator[pytest.MonkeyPatch]:
-    """Departures are stored as that release stores them, until the test undoes this patch."""
-    with pytest.MonkeyPatch.context() as patch:
-        for module in (eligibility, indexation, calculation) if request.param == "1.2.0" else ():
-            patch.setattr(module, "add_departing_payments", lambda advice, *_: advice)
-        yield patch
-
-
-@pytest.mark.parametrize("later", ["nothing", "recalculation", "indexation"])
-async def test_departure_from_a_refusal_is_reviewed_for_the_figures_of_its_sums(
-    only_district: District, departures: pytest.MonkeyPatch, later: str
-) -> None:
-    """The ground uses no figure. Six months reach into the third quarter, whose line comes later."""
-    district = only_district  # The shared service would keep that line for the next test.
-    benefit = BENEFITS[0] | {"times": 6}
-    await district.publish_edition(False, what=[benefit], fields=FIELDS, grounds=[LARGE_FAMILY], once_a_year=None)
-    family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(2))
-    await district.office.post_ok(HEAD, f"/determinations/{family}/grant", what="help", departure="-")
-    if later == "recalculation":
-        await recalculate(district, family, 4, SPOUSE, CHILD, income=150_000)
-    quarter = 7 if later == "indexation" else 4
-    await enter_figure(district, "40000.00", month=7)
-    assert await list_causes(district) == []
-    departures.undo()
-    await enter_figure(district, "43000.00", month=quarter)
-    assert await list_causes(district) == ["figure-corrected"]
-    await district.office.post_ok(HEAD, f"{district.payments_path}/figure-corrections")
-    sums = {"nothing": (69, 60), "recalculation": (79, 70), "indexation": (60, 69)}[later]
-    assert await get_thousands(district, family) == [sums[0]] * 3 + [sums[1]] * 3
-    assert await list_causes(district) == []
-
-
-@pytest.mark.parametrize(("stated", "raised"), [({}, 69), ({"departure_sum": "50000"}, 50)])
-async def test_month_that_a_departure_left_out_is_reviewed_and_not_raised(
-    district: District, departures: pytest.MonkeyPatch, stated: dict[str, str], raised: int
-) -> None:
-    """The child is in another household in June, until that household is corrected."""
-    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, grounds=[LARGE_FAMILY], once_a_year=None)
-    other = await district.create_application(NEWBORN, answers=build_answers(0, income=0))
-    assert await grant(district, other, "help") is None
-    await recalculate(district, other, 6, CHILD, income=0)
-    family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(2))
-    await district.office.post_ok(HEAD, f"/determinations/{family}/grant", what="help", departure="-", **stated)
-    departures.undo()
-    await recalculate(district, other, 6, income=0)
-    assert await list_causes(district) == ["month-freed"]
-    assert await keep(district, family) is None
-    await enter_figure(district, "43000.00")
-    await district.office.post_ok(HEAD, f"{district.payments_path}/figure-corrections")
-    assert await get_thousands(district, family) == [raised] * 2
-
-
-@pytest.mark.parametrize(
-    ("ground", "second_line"),
-    [
-        (LARGE_FAMILY, "38000.00"),
-        (LARGE_FAMILY, "19000.00"),
-        (LARGE_FAMILY | {"when": "1 / (mci - mci) > 0"}, "38000.00"),
-    ],
-    ids=["lower", "formula fails", "ground fails"],
-)
-async def test_kept_departure_is_reviewed_again_for_another_correction(
-    district: District, departures: pytest.MonkeyPatch, ground: dict[str, Any], second_line: str
-) -> None:
-    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, grounds=[ground], once_a_year=None)
-    family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(2))
-    await district.office.post_ok(HEAD, f"/determinations/{family}/grant", what="help", departure="-")
-    departures.undo()
-    assert await list_causes(district) == []
-    for line in ("39000.00", second_line):
-        await enter_figure(district, line)
-        assert await list_causes(district) == ["figure-corrected"]
-        [cause] = (await district.office.get_json(HEAD, f"/applications/{family}/benefit-review"))["causes"]
-        assert cause["since"] == "2016-04-01"
-        assert await keep(district, family) is None
-        assert await list_causes(district) == []
-    assert await get_thousands(district, family) == [60] * 3
-
-
-async def test_departure_is_reviewed_again_when_its_reduction_is_quashed(
-    district: District, departures: pytest.MonkeyPatch
-) -> None:
-    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, grounds=[LARGE_FAMILY], once_a_year=None)
-    family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(2))
-    await district.office.post_ok(HEAD, f"/determinations/{family}/grant", what="help", departure="-")
-    departures.undo()
-    await enter_figure(district, "39000.00")
-    assert await follow_review(district, family) == [57, 57, 57]
-    await undo_reduction(district, family)
-    assert await get_thousands(district, family) == [60, 60, 60]
-    assert await list_causes(district) == ["figure-corrected"]
 
 
 async def test_review_opens_again_when_a_lower_figure_is_quashed(district: District) -> None:

@@ -32,13 +32,14 @@ from shared.case.money.recalculations import (
     list_months_lost_to_late_start,
     list_period_starts,
 )
-from shared.contracts.calculation import Calculation
+from shared.contracts.calculation import CalculatedPayment, Calculation
 from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.intake import Relative
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answers import CalculatorFactory, check_answers
 from shared.procedure.calculation import CALCULATION_FAILURES, calculate_grant
 from shared.procedure.calculator import list_months_through
+from shared.procedure.figures import OperatorEnteredReferenceAmounts
 from shared.procedure.format import Procedure
 from shared.rules.evaluation import Unknown
 
@@ -104,7 +105,7 @@ def _ends_payments(calculation: Calculation, decided: Calculation) -> bool:
 
 def is_departure_without_payments(case: Case, used: Calculation) -> bool:
     """Releases before 1.3.0 stored neither the months nor the figures of a grant that departed from its calculation."""
-    if used.outcome == "grant" or used.departing_payments:
+    if used.outcome == "grant" or used.departing_payments is not None:
         return False
     decision = case.get_latest_event(ApplicationDetermined)
     return bool(decision and decision.departure) and not _ends_payments(used, get_calculation_of_decision(case))
@@ -118,6 +119,15 @@ def list_calculated_months(case: Case, gives: Giving, used: Calculation) -> list
             months = calculator.list_payment_months(get_benefit_definition(case.procedure, gives), used.starts_on)
             return [] if isinstance(months, Unknown) else months
     return [payment.month for payment in used.payments_by_formula]
+
+
+def calculate_month_again(
+    case: Case, gives: Giving, month: date, entered: OperatorEnteredReferenceAmounts
+) -> CalculatedPayment | None:
+    """Apply only the formula, to the month's answers and today's figures. Raises one of `CALCULATION_OBSTACLES`."""
+    used = find_calculation_of_month(case, month)
+    calculator = create_recalculator(case, used, used.answers, entered, month.__eq__)
+    return next(iter(calculate_payments(case, gives, calculator, used.starts_on)), None)
 
 
 def list_recalculable_months(case: Case, gives: Giving) -> list[date]:

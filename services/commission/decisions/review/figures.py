@@ -10,13 +10,9 @@ from services.commission.benefits.entitlement.earlier_grants import (
     find_earlier_grants,
     find_kept_months_with_moved_members,
 )
-from services.commission.benefits.entitlement.schedule import (
-    CALCULATION_OBSTACLES,
-    calculate_payments,
-    create_recalculator,
-    replace_schedule,
-)
+from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES, replace_schedule
 from services.commission.decisions.recalculation.calculation import (
+    calculate_month_again,
     is_departure_without_payments,
     recalculate_from_month,
     split_into_periods,
@@ -36,7 +32,7 @@ from shared.case.money.recalculations import (
     list_recalculations,
 )
 from shared.contracts.calculation import CalculatedPayment, Calculation, FigureUsed
-from shared.contracts.commission import Giving
+from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
@@ -103,16 +99,25 @@ def _find_outdated_sums_without_figures(
     for payment in (one for one in gives.schedule or () if not (one.stated or one.provisional)):
         if not is_departure_without_payments(case, _find_calculation_of_sum(case, payment.month)):
             continue
-        used = find_calculation_of_month(case, payment.month)
-        calculator = create_recalculator(case, used, used.answers, entered, payment.month.__eq__)
+        is_minimum = payment.kept or _may_make_up_promised_total(case, payment)
         try:
-            for now in calculate_payments(case, gives, calculator, used.starts_on):
-                if not now.provisional and _find_difference(payment, Decimal(now.sum)):
-                    outdated[payment.month] = Decimal(now.sum)
+            now = calculate_month_again(case, gives, payment.month, entered)
         except CALCULATION_OBSTACLES:
-            if not payment.kept:
+            if not is_minimum:
                 outdated[payment.month] = None
+            continue
+        difference = Decimal(now.sum) - Decimal(payment.sum) if now and not now.provisional else 0
+        if difference > 0 or (difference and not is_minimum):
+            outdated[payment.month] = Decimal(payment.sum) + difference
     return outdated
+
+
+def _may_make_up_promised_total(case: Case, payment: CalculatedPayment) -> bool:
+    """A successor's last payment includes what the others lack of the total that the applicant already had."""
+    decision, held = case.get_latest_event(ApplicationDetermined), case.registered.held
+    if not (held and held.sum and decision and decision.gives and decision.gives.schedule):
+        return False
+    return payment == decision.gives.schedule[-1] and Decimal(decision.gives.total) == Decimal(held.sum)
 
 
 async def _check_multiple_of_index(work: UnitOfWork, case: Case, gives: Giving, months: Sequence[date]) -> FigureCheck:

@@ -1,12 +1,16 @@
 """Finds the months that were left out because another grant covered somebody, and that could be paid after all."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 from itertools import groupby
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.decisions.recalculation.calculation import (
+    calculate_month_again,
     is_departure_without_payments,
     list_calculated_months,
     recalculate_from_month,
@@ -24,6 +28,7 @@ from services.commission.decisions.recalculation.refusals import MonthOutsideBen
 from services.commission.decisions.review.causes import SUM_DIFFERS_TEXT, Cause, CauseKind
 from shared.case.case import Case
 from shared.case.entered_answers import AnswersNotValid
+from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_payment_months
 from shared.case.money.recalculations import (
     find_calculation_of_month,
@@ -55,7 +60,9 @@ async def find_causes_in_months_left_out(
 ) -> list[Cause]:
     """A recalculation runs to the end of its period, so the later months of a period come first."""
     payable: dict[date, list[Relative]] = {}
-    for month in (month for month in list_months_left_out(case, entitlement.gives) if month in facts):
+    months_left_out = [month for month in list_months_left_out(case, entitlement.gives) if month in facts]
+    sums = await _calculate_months_that_may_have_been_zero(work, case, entitlement.gives, months_left_out)
+    for month in (month for month in months_left_out if sums.get(month) != 0):
         members = list_members(facts[month])
         [covered] = (await find_covered_members(work, case, entitlement.gives, members, [month])).values()
         if await _would_be_paid(work, case, entitlement, month, apply_edits(facts[month], build_removal(covered))):
@@ -65,8 +72,24 @@ async def find_causes_in_months_left_out(
         *_, latest = (list(months) for _, months in groupby(period, payable.get))
         paid_later = [month for month in entitlement.months if month > latest[0]]
         is_followed = len(split_into_periods(case, [latest[0], *paid_later])[0]) > 1
-        causes.append(_build_cause(case, latest, payable[latest[0]], is_followed=is_followed))
+        cause = _build_cause(latest, payable[latest[0]], is_followed=is_followed)
+        if cause.kind == "month-freed" and latest[0] in sums:  # A corrected figure may be the reason instead.
+            cause = replace(cause, origin=f"{cause.origin} {sums[latest[0]]}", text=SUM_DIFFERS_TEXT)
+        causes.append(cause)
     return causes
+
+
+async def _calculate_months_that_may_have_been_zero(
+    work: UnitOfWork, case: Case, gives: Giving, months: Iterable[date]
+) -> dict[date, Decimal]:
+    """If the formula's payments were not stored, a month of zero looks like one that was left out."""
+    sums = {}
+    for month in (one for one in months if is_departure_without_payments(case, find_calculation_of_month(case, one))):
+        entered = await load_entered_reference_amounts(work, case.edition.act.code)
+        with suppress(*CALCULATION_OBSTACLES):
+            if payment := calculate_month_again(case, gives, month, entered):
+                sums[month] = Decimal(payment.sum)
+    return sums
 
 
 async def _would_be_paid(work: UnitOfWork, case: Case, entitlement: Entitlement, month: date, facts: Facts) -> bool:
@@ -78,11 +101,9 @@ async def _would_be_paid(work: UnitOfWork, case: Case, entitlement: Entitlement,
     return month in list_payment_months(gives)
 
 
-def _build_cause(case: Case, months: list[date], covered: list[Relative], *, is_followed: bool) -> Cause:
+def _build_cause(months: list[date], covered: list[Relative], *, is_followed: bool) -> Cause:
     """If a paid month of the same period follows, removing the members would lower it, so the form is not filled in."""
     kind: CauseKind = "member-covered-elsewhere" if covered else "month-freed"
     origin = " ".join([*map(str, months), *(member.mark for member in covered)])
     edits = dict.fromkeys(months, {} if is_followed else build_removal(covered))
-    may_have_been_zero = not covered and is_departure_without_payments(case, find_calculation_of_month(case, months[0]))
-    names = [member.name.text for member in covered]
-    return Cause(kind, origin, edits, {"names": names}, text=SUM_DIFFERS_TEXT if may_have_been_zero else None)
+    return Cause(kind, origin, edits, {"names": [member.name.text for member in covered]})

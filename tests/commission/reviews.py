@@ -1,0 +1,100 @@
+"""A district whose benefit fills a family's income up to the poverty line, and the commands of its reviews."""
+
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+import pytest
+
+from services.commission.decisions.review import subscription
+from shared.case.money.payment_status import get_granted_sum_by_month
+from shared.case.money.recalculations import get_current_benefit
+from shared.contracts.intake import FigureSet
+from tests.commission.calculated import MONTHLY, NAMED
+from tests.commission.district import IINS, District
+from tests.commission.lists import load_memorial_days_edition
+from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
+from tests.commission.successors import TITLE, load_current_case
+from tests.support.waiting import eventually
+
+COLUMNS = [{"code": "income", "type": "tenge", **NAMED}, {"code": "home", "type": "yes-no", **NAMED}]
+FIELDS = [{"code": "household", "type": "rows", "fields": COLUMNS, **NAMED}]
+SHORTFALL = "count(household.home) * poverty_line - sum(household.income) / 3"
+BENEFITS = [
+    {"code": "help", "amount": SHORTFALL, "family": True, "indexed": True, "times": 3, **MONTHLY},
+    {"code": "fixed", "mci": "10", **TITLE},
+]
+SPOUSE, CHILD, NEWBORN = 1, 2, 3
+
+
+async def set_up_district(office: CommissionDriver, monkeypatch: pytest.MonkeyPatch) -> District:
+    monkeypatch.setattr(subscription, "PAUSE_BETWEEN_BATCHES_SECONDS", 0)
+    office.grants.clear()
+    district = await District(office, applicant_kind="citizen").set_up()
+    await district.publish_edition(False, what=BENEFITS, fields=FIELDS, once_a_year=None)
+    await enter_figure(district, "40000.00")
+    return district
+
+
+async def enter_figure(district: District, tenge: str, code: str = "poverty-line", month: int = 4) -> None:
+    figure = FigureSet(
+        happened_at=district.office.clock.at, figure=code, since=date(2016, month, 1), tenge=tenge, source="-"
+    )
+    await district.office.deliver_event("intake", f"figures:{load_memorial_days_edition().edition.act.code}", figure)
+
+
+def build_answers(members: int, income: int = 180_000) -> dict[str, str]:
+    incomes = {f"household.{row}.income": f"{tenge}.00" for row, tenge in enumerate([income, *[0] * members], 1)}
+    return incomes | {path.replace("income", "home"): "true" for path in incomes}
+
+
+async def recalculate(
+    district: District, family: UUID, month: int, *members: int, income: int = 180_000, **more: bool
+) -> None:
+    await district.office.post_ok(
+        HEAD,
+        f"/determinations/{family}/recalculations",
+        since=f"2016-{month:02}-01",
+        answers=build_answers(len(members), income),
+        household=[{"number": IINS[member], "name": "Айгүл Серікқызы Омарова"} for member in members],
+        reasons="-",
+        **more,
+    )
+
+
+async def list_causes(district: District) -> list[str]:
+    await eventually(lambda: subscription.get_review_list(district.office.node).wait_until_current(1))
+    page = await district.office.get_json(EXECUTOR, "/benefit-reviews")
+    return [kind for item in page["items"] for kind in item["kinds"]]
+
+
+async def get_thousands(district: District, family: UUID) -> list[float]:
+    gives = get_current_benefit(await load_current_case(district, family))
+    assert gives
+    return [float(tenge / 1000) for tenge in get_granted_sum_by_month(gives).values()]
+
+
+async def follow_review(district: District, family: UUID) -> list[float]:
+    """Send the review's form as it is filled in, until the task has ended. Return the sums in thousands of tenge."""
+    for _ in range(3):
+        offers = await district.office.get_json(HEAD, f"/applications/{family}/commands?command=recalculate-benefit")
+        if not (offer := next((one for one in offers if one["item"] == "review"), None)):
+            break
+        form = offer["form"]["properties"]
+        cells = form["answers"]["properties"]["household"]["default"]
+        await district.office.post_ok(
+            HEAD,
+            f"/determinations/{family}/recalculations",
+            since=form["since"].get("default") or form["since"]["const"],
+            answers={f"household.{cell}": text for cell, text in cells.items() if cell},
+            household=form["household"]["default"],
+            reasons="-",
+        )
+    assert await list_causes(district) == []
+    return await get_thousands(district, family)
+
+
+async def keep(district: District, family: UUID, **fields: Any) -> str | None:
+    path = f"/applications/{family}/benefit-review/closure"
+    response = await district.office.post(HEAD, path, reasons="Checked at home", **fields)
+    return None if response.is_success else str(response.json()["code"])
