@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import date, datetime
 from uuid import UUID
 
+from services.commission.body.rules import get_competition_rules
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.case import Case
@@ -44,7 +45,7 @@ async def list_refusal_ground_choices(work: UnitOfWork, case: Case, language: La
 
     The result is empty if the commission only advises an official, or ranks the applications by points.
     """
-    if case.procedure.scores or not does_commission_make_final_decision(case):
+    if get_competition_rules(case) or not does_commission_make_final_decision(case):
         return {}
     return await list_grounds_open_to_body(work, case, language)
 
