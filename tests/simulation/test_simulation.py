@@ -201,3 +201,14 @@ async def test_waiting_for_the_budget_excuses_no_other_obstacle(
     monkeypatch.setattr(determination, "queue_departure", AsyncMock(side_effect=DepartureCannotBeConfirmed))
     with pytest.raises(Violation, match="offered-but-impossible grant-departing"):
         await history.player.play(grant, offer)
+
+
+async def test_no_vote_can_be_closed_against_an_imported_contract(office: Office) -> None:
+    """The contract is older than every call, so its successor is not ranked. Its complaint bars a refusal on any ground."""
+    history = await replay(office, load_history("successor-without-a-call-is-voted-on"), "moves")
+    close = Move("close-vote", at="sitting A2", item="A2")
+    assert await history.player.find_offer(close) is None
+    assert await history.player.play(Move("vote-again", at="commission A2", item="A2"))
+    for member in ("member", "chair", "deputy"):
+        assert await history.player.play(Move("vote", by=member, at="commission A2", item="A2"))
+    assert await history.player.find_offer(close)

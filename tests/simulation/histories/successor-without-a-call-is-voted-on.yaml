@@ -1,0 +1,13 @@
+- {do: policy, enter: {hearing: true}}
+- {do: take-over, enter: {of: competition, number: firm-2, iban: account-7, kind: contract, decided_on: '2026-06-01', sum: '600000', paid: '0'}, name: A}
+- {do: cabinet, item: A}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: admit, at: intake A2}
+- {do: convene, at: commission A2}
+- {do: wait, enter: {days: 7}}
+- {do: call-roll, at: commission A2}
+- {do: discuss, at: commission A2, item: A2}
+- {do: vote, by: member, at: commission A2, item: A2, enter: {choice: against}}
+- {do: vote, by: chair, at: sitting A2, item: A2}
+- {do: vote, by: deputy, at: commission A2, item: A2, enter: {choice: against}}
