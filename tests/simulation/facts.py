@@ -33,6 +33,7 @@ FACT_BY_COMMAND = {
     **dict.fromkeys(("refuse", "refuse-service", "refuse-instead", "refuse-departing"), "refuse"),
     **dict.fromkeys(("file-report", "correct-report", "correct-registration"), "enter_answers"),
     **dict.fromkeys(("propose-help", "propose-sum"), "propose"),
+    "move-item": "move_item",
     "recalculate-benefit": "recalculate",
     "stop-payments": "stop",
     "take-stop-back": "resume",

@@ -251,6 +251,10 @@ class Ledger:
     def propose(self, fact: Fact) -> None:
         self.cases[fact.case].proposal = fact.body
 
+    def move_item(self, fact: Fact) -> None:
+        """A proposal is made to one sitting."""
+        self.cases[fact.case].proposal = {}
+
     def vote(self, fact: Fact) -> None:
         if len(fact.case) == 1:
             self.cases[fact.case].year = fact.day.year
