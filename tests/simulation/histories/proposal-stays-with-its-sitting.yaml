@@ -1,0 +1,35 @@
+- {do: register, at: counter innovation, enter: {applicant.number: firm-2, applicant.kind: legal-entity, project.title: A}, name: A}
+- {do: register, at: counter innovation, enter: {applicant.number: firm-3, applicant.kind: legal-entity, project.amount: '200000', project.title: B}, name: B}
+- {do: admit, at: intake A}
+- {do: admit, at: intake B}
+- {do: send-materials, at: intake A}
+- {do: name-experts, by: institute, at: expertise A}
+- {do: send-materials, at: intake B}
+- {do: name-experts, by: institute, at: expertise B}
+- {do: wait, enter: {days: 7}}
+- {do: opine, by: expert, at: expertise B}
+- {do: opine, by: expert, at: expertise A}
+- {do: opine, by: fourth-expert, at: expertise A}
+- {do: opine, by: fourth-expert, at: expertise B}
+- {do: conclude, by: expert, at: expertise B}
+- {do: conclude, by: expert, at: expertise A}
+- {do: convene, at: commission A}
+- {do: call-roll, at: commission A}
+- {do: correct-roll-call, at: sitting B, enter: {present: ['#0', '#1', '#2']}}
+- {do: wait, enter: {days: 30}}
+- {do: discuss, at: commission B, item: B}
+- {do: propose-sum, at: commission B, item: B, enter: {sum: '150000'}}
+- {do: discuss, at: commission A, item: A}
+- {do: score, by: chair, at: sitting B, item: A}
+- {do: take-off-item, at: sitting B, item: A}
+- {do: convene, at: commission A}
+- {do: move-item, by: colleague, at: commission B, item: B, enter: {sitting: '#0'}}
+- {do: call-roll, at: commission B}
+- {do: discuss, at: commission B, item: B}
+- {do: score, by: chair, at: sitting B, item: B}
+- {do: score, by: chair, at: sitting B, item: A}
+- {do: score, by: deputy, at: sitting B, item: B}
+- {do: discuss, at: commission A, item: A}
+- {do: wait, enter: {days: 1}}
+- {do: add-points, at: commission A, item: A, enter: {points: 7}}
+- {do: score, by: deputy, at: sitting B, item: A}
