@@ -330,9 +330,11 @@ class Chain:
         excess = sent - self.retained
         movable = Counter[date]()
         cuts = Counter[date]()
+        sent_before = sent
         for earlier, successor in reversed(list(pairwise(self.decisions))):
             cuts += Counter(earlier.sums) - Counter(successor.first_sums)
-            movable |= (self._apply_stops(earlier.sums) & sent) - (Counter(earlier.sums) - cuts)
+            sent_before = sent_before - self._sum_sent_by(successor.case)
+            movable |= (self._apply_stops(earlier.sums) & sent_before) - (Counter(earlier.sums) - cuts)
         if ONCE in self.granted:  # A one-time successor also counts what a month got twice.
             movable |= reduce(and_, map(self._find_spared, self.stops), sent)
         room = lacking + self._find_filled_by_debts(sent)

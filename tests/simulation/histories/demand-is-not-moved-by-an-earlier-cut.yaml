@@ -1,0 +1,33 @@
+- {do: wait, enter: {days: 30}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, project.income: '20000', household: [person-4, person-3], project.title: A}, name: A}
+- {do: file-report, at: expertise A, enter: {answers.born: '2020-01-20'}}
+- {do: grant-service, at: commission A, enter: {reasons: Text}}
+- {do: notify, at: notification A}
+- {do: complain, by: applicant, at: intake A, enter: {text: Text}}
+- {do: recalculate-benefit, at: commission A, enter: {answers.income: '100000', since: day+60, announce: true}}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: recalculate-benefit, at: commission A, enter: {answers.income: '100000', since: day+60, announce: false}}
+- {do: satisfy-complaint, at: intake A}
+- {do: file-report, at: expertise A2, enter: {answers.income: '20000'}}
+- {do: grant-service, at: commission A2}
+- {do: notify, at: notification A2}
+- {do: register-complaint, at: intake A2}
+- {do: recalculate-benefit, at: commission A2, enter: {answers.income: '50000.50', answers.born: '1984-03-12', since: day+0, announce: true}}
+- {do: waive-hearing, by: applicant, at: intake A2}
+- {do: recalculate-benefit, at: commission A2, enter: {answers.income: '50000.50', answers.born: '1984-03-12', since: day+0, announce: false}}
+- {do: wait, enter: {days: 30}}
+- {do: draw-pay-list, at: payments}
+- {do: satisfy-complaint, at: intake A2}
+- {do: file-report, at: expertise A3}
+- {do: grant-service, at: commission A3, enter: {reasons: Text}}
+- {do: notify, at: notification A3}
+- {do: recalculate-benefit, at: commission A3, enter: {answers.income: '100000', household: [person-4], announce: true}}
+- {do: waive-hearing, by: applicant, at: intake A3}
+- {do: recalculate-benefit, at: commission A3, enter: {answers.income: '100000', household: [person-4], announce: false}}
+- {do: wait, enter: {days: 30}}
+- {do: draw-pay-list, at: payments}
+- {do: hand-in-report, by: applicant, at: intake A3, enter: {answers.spent: '140000.50', answers.misspent: '500'}}
+- {do: record-breach, at: intake A3, enter: {beyond_calculation: true}}
+- {do: intend-demand-for-breach, at: intake A3, enter: {sum: '500'}}
+- {do: waive-hearing, by: applicant, at: intake A3}
+- {do: demand-repayment, at: intake A3}
