@@ -92,7 +92,8 @@ async def require_members_not_paid_for(
         return
     until = min((start for start in list_period_starts(case) if start > since), default=date.max)
     running = list_running_months(gives, entitlement.benefit_stopped_since)
-    running |= {since}.intersection(list_months_lost_to_late_start(case, gives))
+    if since not in list_payment_months(entitlement.gives):
+        running |= {since}.intersection(list_months_lost_to_late_start(case, gives))
     listed = {member.mark for member in find_household_of_month(case, since)}
     grants = await find_earlier_grants(work, case, definition, household=household)
     for index, member in enumerate(household):
