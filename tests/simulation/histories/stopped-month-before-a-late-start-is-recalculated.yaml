@@ -1,0 +1,13 @@
+- {do: wait, enter: {days: 30}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, household: [person-3]}, name: A}
+- {do: take-over, enter: {of: calculated, number: person-1, iban: account-7, kind: benefit, benefit: assistance, sum: '58400', decided_on: '2026-10-14', paid_through: null}, name: B}
+- {do: file-report, at: expertise A}
+- {do: grant-departing, at: commission A, enter: {departure_sum: '20000'}}
+- {do: notify, at: notification A}
+- {do: wait, enter: {days: 38}}
+- {do: stop-payments, at: commission A, enter: {ground: contract-ended, since: day-67}}
+- {do: stop-payments, at: benefit B, enter: {ground: contract-ended, since: day-68}}
+- {do: figure, enter: {days: 60, tenge: '39000.50'}}
+- {do: recalculate-benefit, at: commission A, nth: 1, enter: {since: '2026-12-01', answers.born: '2019-12-20'}}
+- {do: take-over, enter: {of: calculated, number: person-3, kind: benefit, benefit: assistance, sum: '58400', decided_on: '2026-10-14', paid_through: null}, name: C}
+- {do: recalculate-benefit, at: commission A, nth: 1, enter: {since: '2026-12-01', answers.income: '50000.50', announce: true}}
