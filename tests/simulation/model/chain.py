@@ -398,7 +398,8 @@ class Chain:
         number = 1 + sum(earlier == case for earlier, _ in self.write_offs)
         own = take_latest(self._sum_sent_by(case) & claimed, total)
         self.write_offs[case, number] = own + take_latest(claimed - own, total - own.total())
-        if self.sent[REFUND] > self.repaid and self.write_offs[case, number][self.refund_slot]:
+        owes_refund = self.sent[REFUND] > self.repaid and self._sum_sent_by(case)[REFUND] > self.repaid_by_case[case]
+        if owes_refund and self.write_offs[case, number][self.refund_slot]:
             self.refund_write_offs.add((case, number))
 
     def let_write_offs_lapse(self, before: "Chain") -> None:

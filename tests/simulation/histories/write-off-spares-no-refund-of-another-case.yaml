@@ -1,0 +1,46 @@
+- {do: policy, enter: {separate-duties: true}}
+- {do: spend, enter: {of: direct, sum: '20000', is_reversed: false}}
+- {do: take-over, enter: {of: calculated, number: person-1, kind: benefit, benefit: assistance, sum: '20000', decided_on: '2026-10-14', paid_through: null}, name: A}
+- {do: mci, enter: {of: calculated, tenge: '4500'}}
+- {do: record-payment, at: benefit A, enter: {reference: PP-5}}
+- {do: wait, enter: {days: 35}}
+- {do: wait, enter: {days: 35}}
+- {do: record-voluntary-return, at: benefit A, enter: {sum: '300'}}
+- {do: wait, enter: {days: 29}}
+- {do: choose-cash, at: commission A}
+- {do: name-account, by: colleague, at: commission A}
+- {do: tell-circumstance, at: payments, enter: {number: person-3, ground: death}}
+- {do: record-sent-back, at: commission A, enter: {month: '2026-10-01', 'on': day-99}}
+- {do: draw-pay-list, at: payments}
+- {do: bank, enter: {outcome: returned}}
+- {do: choose-cash, by: colleague, at: benefit A}
+- {do: register-complaint, at: intake A}
+- {do: edition, enter: {of: calculated}}
+- {do: draw-pay-list, at: payments}
+- {do: undo-sent-back, by: colleague, at: commission A, enter: {payment: '2'}}
+- {do: write-off-debt, at: benefit A, enter: {sum: '100'}}
+- {do: record-return, at: benefit A, enter: {sum: '100'}, undo: true}
+- {do: record-return, at: benefit A, enter: {sum: '700000', reference: PP-61, surplus_confirmed: true}}
+- {do: satisfy-complaint, at: intake A}
+- {do: file-report, at: expertise A2}
+- {do: grant-departing, by: colleague, at: commission A2, enter: {departure_sum: '200000'}}
+- {do: bank, enter: {outcome: returned}}
+- {do: undo-write-off, at: benefit A, enter: {write_off: '1'}}
+- {do: notify, at: notification A2}
+- {do: draw-pay-list, at: payments}
+- {do: record-sent-back, by: colleague, at: benefit A2, enter: {month: '2026-12-01'}}
+- {do: record-sent-back, at: benefit A2}
+- {do: undo-sent-back, at: benefit A2}
+- {do: stop-payments, by: colleague, at: benefit A2, enter: {since: day-99}}
+- {do: tell-circumstance, at: payments, enter: {number: person-3, ground: death}}
+- {do: take-return-back, at: benefit A, enter: {repayment: '1'}}
+- {do: wait, enter: {days: 7}}
+- {do: write-off-debt, at: commission A}
+- {do: draw-pay-list, at: payments}
+- {do: write-off-debt, at: commission A2}
+- {do: register-complaint, at: intake A2, enter: {text: Text}}
+- {do: stop-payments, at: benefit A2, enter: {ground: death, since: day-6}}
+- {do: take-return-back, at: commission A}
+- {do: figure, enter: {days: 0, tenge: '37060'}}
+- {do: record-return, at: benefit A2}
+- {do: take-stop-back, at: benefit A2}
