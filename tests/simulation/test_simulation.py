@@ -207,7 +207,9 @@ async def test_no_vote_can_be_closed_against_an_imported_contract(office: Office
     """The contract is older than every call, so its successor is not ranked. Its complaint bars a refusal on any ground."""
     history = await replay(office, load_history("successor-without-a-call-is-voted-on"), "moves")
     close = Move("close-vote", at="sitting A2", item="A2")
-    assert await history.player.find_offer(close) is None
+    [offer] = await history.player.world.fetch_offers(close.by, close.at, lambda name: name == close.do)
+    assert "ground" in offer["form"]["required"]
+    assert offer["blocked"]["title"] == "This case cannot be refused"
     assert await history.player.play(Move("vote-again", at="commission A2", item="A2"))
     for member in ("member", "chair", "deputy"):
         assert await history.player.play(Move("vote", by=member, at="commission A2", item="A2"))

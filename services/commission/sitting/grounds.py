@@ -12,6 +12,7 @@ from shared.case.case import Case
 from shared.case.competition import list_competition_refusal_grounds
 from shared.case.eligibility import calculate_for_refusal, list_usable_ground_titles
 from shared.case.loading import load_case
+from shared.case.money.held_grant import can_be_refused
 from shared.case.policies import Policy, load_policies
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import find_complaint_time_limits
@@ -87,10 +88,20 @@ async def add_refusal_ground_fields(
         if offer.name in COMMANDS_WITH_REFUSAL_GROUND and offer.item:
             case = await load_case(work, UUID(offer.item))
             choices = await list_refusal_ground_choices(work, case, language)
-            result.append(_add_refusal_ground_field(offer, sitting, case, work.now, choices))
+            with_ground = _add_refusal_ground_field(offer, sitting, case, work.now, choices)
+            result.append(_explain_barred_refusal(with_ground, sitting, case))
         else:
             result.append(offer)
     return result
+
+
+def _explain_barred_refusal(offer: CandidateCommand, sitting: Sitting, case: Case) -> CandidateCommand:
+    """A vote against a complainant's successor cannot be closed, and the secretary must see why."""
+    if offer.name != "close-vote" or can_be_refused(case):
+        return offer
+    return replace(
+        offer, explain_any_refusal=_is_item_refused_by_votes_so_far(sitting, sitting.items[case.application])
+    )
 
 
 def _add_refusal_ground_field(
