@@ -393,12 +393,14 @@ class Chain:
         return max(self.kept_excess - self.forgiven.total(), ZERO)
 
     def write_off(self, case: str, total: Decimal) -> None:
-        """Forgive the latest months of its own case first."""
+        """Forgive the latest months of its own case first, including a refund that it owes."""
         claimed = self._find_kept() - self.forgiven
         number = 1 + sum(earlier == case for earlier, _ in self.write_offs)
-        own = take_latest(self._sum_sent_by(case) & claimed, total)
+        sent = self._sum_sent_by(case)
+        owes_refund = self.sent[REFUND] > self.repaid and sent[REFUND] > self.repaid_by_case[case]
+        sent[self.refund_slot] += sent[REFUND] * owes_refund
+        own = take_latest(sent & claimed, total)
         self.write_offs[case, number] = own + take_latest(claimed - own, total - own.total())
-        owes_refund = self.sent[REFUND] > self.repaid and self._sum_sent_by(case)[REFUND] > self.repaid_by_case[case]
         if owes_refund and self.write_offs[case, number][self.refund_slot]:
             self.refund_write_offs.add((case, number))
 

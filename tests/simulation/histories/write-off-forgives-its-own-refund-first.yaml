@@ -1,0 +1,17 @@
+- {do: take-over, enter: {of: direct, number: person-2, iban: account-7, kind: benefit, benefit: taught-at-home, decided_on: '2026-03-20', sum: '4325', paid_through: null}, name: A}
+- {do: cabinet, item: A}
+- {do: complain, by: applicant, at: intake A}
+- {do: draw-pay-list, at: payments}
+- {do: wait, enter: {days: 29}}
+- {do: draw-pay-list, at: payments}
+- {do: record-surplus, at: benefit A, enter: {sum: '700000', reference: PP-71, surplus_confirmed: true}}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2, enter: {what: taught-at-home}}
+- {do: notify, at: notification A2}
+- {do: draw-pay-list, at: payments}
+- {do: take-return-back, at: benefit A}
+- {do: intend-demand, at: intake A2, enter: {sum: '20000'}}
+- {do: waive-hearing, by: applicant, at: intake A2}
+- {do: demand-repayment, at: intake A2}
+- {do: write-off-debt, at: benefit A2, enter: {sum: '100'}}
+- {do: withdraw-demand, at: intake A2}
