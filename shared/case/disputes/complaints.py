@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, replace
 from datetime import datetime
+from itertools import pairwise
 from typing import Literal
 from uuid import UUID
 
@@ -279,7 +280,21 @@ def list_reductions_to_undo(case: Case) -> list[Reduction]:
 def _is_still_revoked(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether the contested revocation is the case's latest, and still stops its contract or benefit."""
     contested = case.events.get(complaint.registered.contested) if complaint.registered.contested else None
-    return contested is not None and contested.body is case.get_latest_event(GrantRevoked) and is_money_revoked(case)
+    if contested is None or contested.body is not case.get_latest_event(GrantRevoked) or not is_money_revoked(case):
+        return False
+    revoked_at, won_at = contested.body.happened_at, complaint.decisions[-1].happened_at
+    return not any(revoked_at < at >= won_at for at in _list_times_of_restoration(case))
+
+
+def _list_times_of_restoration(case: Case) -> list[datetime]:
+    """After a restoration, a successor's own revocation can stop this case's money again."""
+    states = []
+    for event in sorted(case.events.values(), key=lambda event: event.version):
+        if isinstance(body := event.body, ContractBalanceChanged):
+            states.append((body.is_revoked, body.happened_at))
+        elif isinstance(body, BenefitEvent) and body.standing:
+            states.append((body.standing.is_revoked, body.happened_at))
+    return [at for (was_revoked, _), (is_revoked, at) in pairwise(states) if was_revoked and not is_revoked]
 
 
 def is_overpayment_debt_disputed(case: Case) -> bool:
