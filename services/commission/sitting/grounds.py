@@ -99,9 +99,8 @@ def _explain_barred_refusal(offer: CandidateCommand, sitting: Sitting, case: Cas
     """A vote against a complainant's successor cannot be closed, and the secretary must see why."""
     if offer.name != "close-vote" or can_be_refused(case):
         return offer
-    return replace(
-        offer, explain_any_refusal=_is_item_refused_by_votes_so_far(sitting, sitting.items[case.application])
-    )
+    is_refused = _is_item_refused_by_votes_so_far(sitting, sitting.items[case.application])
+    return replace(offer, explain_any_refusal=is_refused)
 
 
 def _add_refusal_ground_field(

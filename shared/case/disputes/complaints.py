@@ -283,7 +283,7 @@ def _is_still_revoked(case: Case, complaint: CaseComplaint) -> bool:
     if contested is None or contested.body is not case.get_latest_event(GrantRevoked) or not is_money_revoked(case):
         return False
     revoked_at, won_at = contested.body.happened_at, complaint.decisions[-1].happened_at
-    return not any(revoked_at < at >= won_at for at in _list_times_of_restoration(case))
+    return not any(at > revoked_at and at >= won_at for at in _list_times_of_restoration(case))
 
 
 def _list_times_of_restoration(case: Case) -> list[datetime]:

@@ -398,7 +398,8 @@ class Chain:
         number = 1 + sum(earlier == case for earlier, _ in self.write_offs)
         sent = self._sum_sent_by(case)
         owes_refund = self.sent[REFUND] > self.repaid and sent[REFUND] > self.repaid_by_case[case]
-        sent[self.refund_slot] += sent[REFUND] * owes_refund
+        if owes_refund:
+            sent[self.refund_slot] += sent[REFUND]
         own = take_latest(sent & claimed, total)
         self.write_offs[case, number] = own + take_latest(claimed - own, total - own.total())
         if owes_refund and self.write_offs[case, number][self.refund_slot]:

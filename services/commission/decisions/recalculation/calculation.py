@@ -104,7 +104,10 @@ def _ends_payments(calculation: Calculation, decided: Calculation) -> bool:
 
 
 def is_departure_without_payments(case: Case, used: Calculation) -> bool:
-    """Releases before 1.3.0 stored neither the months nor the figures of a grant that departed from its calculation."""
+    """Return whether the grant departed from `used`, and the formula's payments and figures were not stored.
+
+    Releases before 1.3.0 never stored them. Later ones lack them only if the formula had no result.
+    """
     if used.outcome == "grant" or used.departing_payments is not None:
         return False
     decision = case.get_latest_event(ApplicationDetermined)

@@ -31,7 +31,7 @@ class Cause:
     - `edits`: the months concerned, each with the edits that would bring its facts up to date.
     - `params`: the placeholders of its text.
     - `left_on`: the day on which a member left the household, if that is the change.
-    - `text`: replaces the text of its kind, if the details that this would name were not stored.
+    - `text`: the code of its text, if that differs from `kind`.
     """
 
     kind: CauseKind

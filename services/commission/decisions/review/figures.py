@@ -56,7 +56,7 @@ class FigureCheck:
         self.causes.setdefault(cause.origin, cause).edits.update(cause.edits)
 
     def add_cause_without_figure(self, month: date, calculated: Decimal | None) -> None:
-        """Once it is closed, only another `calculated` sum opens it again."""
+        """The sum identifies the cause, so a closed review opens again when the sum changes."""
         cause = Cause("figure-corrected", f"sum {calculated}", {}, text=SUM_DIFFERS_TEXT)
         self.causes.setdefault(cause.origin, cause).edits[month] = {}
 
@@ -113,7 +113,7 @@ def _find_outdated_sums_without_figures(
 
 
 def _may_make_up_promised_total(case: Case, payment: CalculatedPayment) -> bool:
-    """A successor's last payment includes what the others lack of the total that the applicant already had."""
+    """A successor's last payment may have been raised, so that its total equals that of the cancelled grant."""
     decision, held = case.get_latest_event(ApplicationDetermined), case.registered.held
     if not (held and held.sum and decision and decision.gives and decision.gives.schedule):
         return False
