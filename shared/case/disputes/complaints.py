@@ -241,7 +241,7 @@ def _list_changes_since_contested_stop(case: Case, complaint: CaseComplaint) -> 
     later = sorted(
         (event for event in case.events.values() if event.version > version), key=lambda event: event.version
     )
-    return [e.body for e in later if isinstance(e.body, GrantStopped | GrantResumed) and not _states_revocation(e.body)]
+    return [e.body for e in later if isinstance(e.body, GrantStopped | GrantResumed) and not _read_is_revoked(e.body)]
 
 
 def is_money_revoked(case: Case) -> bool:
@@ -249,13 +249,14 @@ def is_money_revoked(case: Case) -> bool:
 
     That lasts until the grant is restored, which can be later than the satisfaction of a complaint.
     """
-    if balance := case.get_latest_event(ContractBalanceChanged):
-        return balance.is_revoked
-    return _states_revocation(case.get_latest_event(BenefitEvent))
+    return bool(_read_is_revoked(case.get_latest_event(ContractBalanceChanged) or case.get_latest_event(BenefitEvent)))
 
 
-def _states_revocation(event: CaseFact | None) -> bool:
-    return isinstance(event, BenefitEvent) and event.standing is not None and event.standing.is_revoked
+def _read_is_revoked(event: CaseFact | None) -> bool | None:
+    """Return None if the event does not state the standing of a contract or a benefit."""
+    if isinstance(event, ContractBalanceChanged):
+        return event.is_revoked
+    return event.standing.is_revoked if isinstance(event, BenefitEvent) and event.standing else None
 
 
 def list_quashed_stops_awaiting_resumption(case: Case) -> list[GrantStopped]:
@@ -288,13 +289,11 @@ def _is_still_revoked(case: Case, complaint: CaseComplaint) -> bool:
 
 def _list_times_of_restoration(case: Case) -> list[datetime]:
     """After a restoration, a successor's own revocation can stop this case's money again."""
-    states = []
-    for event in sorted(case.events.values(), key=lambda event: event.version):
-        if isinstance(body := event.body, ContractBalanceChanged):
-            states.append((body.is_revoked, body.happened_at))
-        elif isinstance(body, BenefitEvent) and body.standing:
-            states.append((body.standing.is_revoked, body.happened_at))
-    return [at for (was_revoked, _), (is_revoked, at) in pairwise(states) if was_revoked and not is_revoked]
+    events = sorted(case.events.values(), key=lambda event: event.version)
+    stating = [event.body for event in events if _read_is_revoked(event.body) is not None]
+    return [
+        now.happened_at for before, now in pairwise(stating) if _read_is_revoked(before) and not _read_is_revoked(now)
+    ]
 
 
 def is_overpayment_debt_disputed(case: Case) -> bool:

@@ -2,7 +2,6 @@
 
 from bisect import bisect_right
 from collections.abc import Iterable, Mapping
-from contextlib import suppress
 from datetime import date
 from functools import partial
 from itertools import groupby
@@ -17,6 +16,7 @@ from services.commission.benefits.entitlement.schedule import (
     replace_schedule,
     select_payable_months,
 )
+from services.commission.decisions.recalculation.departures import ends_payments, list_calculated_months
 from services.commission.decisions.recalculation.household import carry_answers_over, require_person_in_each_row
 from services.commission.decisions.recalculation.refusals import MonthOutsideBenefit
 from shared.case.case import Case
@@ -32,14 +32,13 @@ from shared.case.money.recalculations import (
     list_months_lost_to_late_start,
     list_period_starts,
 )
-from shared.contracts.calculation import CalculatedPayment, Calculation
-from shared.contracts.commission import ApplicationDetermined, Giving
+from shared.contracts.calculation import Calculation
+from shared.contracts.commission import Giving
 from shared.contracts.intake import Relative
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.answers import CalculatorFactory, check_answers
-from shared.procedure.calculation import CALCULATION_FAILURES, calculate_grant
+from shared.procedure.calculation import calculate_grant
 from shared.procedure.calculator import list_months_through
-from shared.procedure.figures import OperatorEnteredReferenceAmounts
 from shared.procedure.format import Procedure
 from shared.rules.evaluation import Unknown
 
@@ -85,7 +84,7 @@ async def recalculate_from_month(
     calculation = calculate_grant(calculator, gives.what, starts_on)
     if calculation.outcome == "incomplete":
         raise build_answers_missing_error(case, calculation.missing)
-    has_ended = _ends_payments(calculation, decided)
+    has_ended = ends_payments(calculation, decided)
     payments = [] if has_ended else calculate_payments(case, gives, calculator, starts_on, calculation)
     months = [] if has_ended else calculator.list_payment_months(definition, starts_on)
     if since not in list_payment_months(gives) and (isinstance(months, Unknown) or since not in months):
@@ -97,40 +96,6 @@ async def recalculate_from_month(
     kept = (payment for payment in gives.schedule or () if not since <= payment.month < until)
     calculation = add_departing_payments(calculation, payments, calculator.figures.values())
     return replace_schedule(gives, [*kept, *payable]), calculation
-
-
-def _ends_payments(calculation: Calculation, decided: Calculation) -> bool:
-    return bool(set(calculation.grounds) - set(decided.grounds) or (decided.what and not calculation.what))
-
-
-def is_departure_without_payments(case: Case, used: Calculation) -> bool:
-    """Return whether the grant departed from `used`, and the formula's payments and figures were not stored.
-
-    Releases before 1.3.0 never stored them. Later ones lack them only if the formula had no result.
-    """
-    if used.outcome == "grant" or used.departing_payments is not None:
-        return False
-    decision = case.get_latest_event(ApplicationDetermined)
-    return bool(decision and decision.departure) and not _ends_payments(used, get_calculation_of_decision(case))
-
-
-def list_calculated_months(case: Case, gives: Giving, used: Calculation) -> list[date]:
-    """Return the formula's months, including those that were left out for another grant."""
-    if is_departure_without_payments(case, used):
-        calculator = create_recalculator(case, used, used.answers, {}, lambda _: True)
-        with suppress(*CALCULATION_FAILURES):
-            months = calculator.list_payment_months(get_benefit_definition(case.procedure, gives), used.starts_on)
-            return [] if isinstance(months, Unknown) else months
-    return [payment.month for payment in used.payments_by_formula]
-
-
-def calculate_month_again(
-    case: Case, gives: Giving, month: date, entered: OperatorEnteredReferenceAmounts
-) -> CalculatedPayment | None:
-    """Apply only the formula, to the month's answers and today's figures. Raises one of `CALCULATION_OBSTACLES`."""
-    used = find_calculation_of_month(case, month)
-    calculator = create_recalculator(case, used, used.answers, entered, month.__eq__)
-    return next(iter(calculate_payments(case, gives, calculator, used.starts_on)), None)
 
 
 def list_recalculable_months(case: Case, gives: Giving) -> list[date]:

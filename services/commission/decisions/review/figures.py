@@ -11,13 +11,9 @@ from services.commission.benefits.entitlement.earlier_grants import (
     find_kept_months_with_moved_members,
 )
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES, replace_schedule
-from services.commission.decisions.recalculation.calculation import (
-    calculate_month_again,
-    is_departure_without_payments,
-    recalculate_from_month,
-    split_into_periods,
-)
+from services.commission.decisions.recalculation.calculation import recalculate_from_month, split_into_periods
 from services.commission.decisions.recalculation.corrected_index import apply_corrected_index, get_day_of_decision
+from services.commission.decisions.recalculation.departures import find_outdated_sums, is_departure_without_payments
 from services.commission.decisions.recalculation.refusals import MonthOutsideBenefit
 from services.commission.decisions.review.causes import SUM_DIFFERS_TEXT, Cause, CauseKind
 from services.commission.decisions.review.left_out import list_months_left_out
@@ -32,7 +28,7 @@ from shared.case.money.recalculations import (
     list_recalculations,
 )
 from shared.contracts.calculation import CalculatedPayment, Calculation, FigureUsed
-from shared.contracts.commission import ApplicationDetermined, Giving
+from shared.contracts.commission import Giving
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
@@ -78,7 +74,9 @@ async def check_figures(work: UnitOfWork, case: Case, entitlement: Entitlement, 
         return await _check_multiple_of_index(work, case, entitlement.gives, months)
     entered = await load_entered_reference_amounts(work, case.edition.act.code)
     left_out = list_months_left_out(case, entitlement.gives)
-    outdated = _find_outdated_sums_without_figures(case, entitlement.gives, entered)
+    outdated = find_outdated_sums(
+        case, entitlement.gives, _list_payments_without_figures(case, entitlement.gives), entered
+    )
     check = FigureCheck()
     for period in split_into_periods(case, months):
         changed = {
@@ -89,35 +87,12 @@ async def check_figures(work: UnitOfWork, case: Case, entitlement: Entitlement, 
     return check
 
 
-def _find_outdated_sums_without_figures(
-    case: Case, gives: Giving, entered: OperatorEnteredReferenceAmounts
-) -> dict[date, Decimal | None]:
-    """Where the figures were not stored, compare the sums. Return today's sum, or None if the formula fails now."""
-    outdated: dict[date, Decimal | None] = {}
+def _list_payments_without_figures(case: Case, gives: Giving) -> list[CalculatedPayment]:
+    """Return the final, calculated payments whose figures were not stored. Only their sums can be compared."""
     if get_calculation_of_decision(case).outcome == "grant":
-        return outdated
-    for payment in (one for one in gives.schedule or () if not (one.stated or one.provisional)):
-        if not is_departure_without_payments(case, _find_calculation_of_sum(case, payment.month)):
-            continue
-        is_minimum = payment.kept or _may_make_up_promised_total(case, payment)
-        try:
-            now = calculate_month_again(case, gives, payment.month, entered)
-        except CALCULATION_OBSTACLES:
-            if not is_minimum:
-                outdated[payment.month] = None
-            continue
-        difference = Decimal(now.sum) - Decimal(payment.sum) if now and not now.provisional else 0
-        if difference > 0 or (difference and not is_minimum):
-            outdated[payment.month] = Decimal(payment.sum) + difference
-    return outdated
-
-
-def _may_make_up_promised_total(case: Case, payment: CalculatedPayment) -> bool:
-    """A successor's last payment may have been raised, so that its total equals that of the cancelled grant."""
-    decision, held = case.get_latest_event(ApplicationDetermined), case.registered.held
-    if not (held and held.sum and decision and decision.gives and decision.gives.schedule):
-        return False
-    return payment == decision.gives.schedule[-1] and Decimal(decision.gives.total) == Decimal(held.sum)
+        return []
+    final = (payment for payment in gives.schedule or () if not (payment.stated or payment.provisional))
+    return [one for one in final if is_departure_without_payments(case, _find_calculation_of_sum(case, one.month))]
 
 
 async def _check_multiple_of_index(work: UnitOfWork, case: Case, gives: Giving, months: Sequence[date]) -> FigureCheck:

@@ -1,20 +1,16 @@
 """Finds the months that were left out because another grant covered somebody, and that could be paid after all."""
 
-from collections.abc import Iterable, Mapping
-from contextlib import suppress
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
-from decimal import Decimal
 from itertools import groupby
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
-from services.commission.decisions.recalculation.calculation import (
-    calculate_month_again,
-    is_departure_without_payments,
+from services.commission.decisions.recalculation.calculation import recalculate_from_month, split_into_periods
+from services.commission.decisions.recalculation.departures import (
+    calculate_months_that_may_have_been_zero,
     list_calculated_months,
-    recalculate_from_month,
-    split_into_periods,
 )
 from services.commission.decisions.recalculation.facts import (
     Facts,
@@ -28,7 +24,6 @@ from services.commission.decisions.recalculation.refusals import MonthOutsideBen
 from services.commission.decisions.review.causes import SUM_DIFFERS_TEXT, Cause, CauseKind
 from shared.case.case import Case
 from shared.case.entered_answers import AnswersNotValid
-from shared.case.money.figures import load_entered_reference_amounts
 from shared.case.money.payment_status import list_payment_months
 from shared.case.money.recalculations import (
     find_calculation_of_month,
@@ -61,7 +56,7 @@ async def find_causes_in_months_left_out(
     """A recalculation runs to the end of its period, so the later months of a period come first."""
     payable: dict[date, list[Relative]] = {}
     months_left_out = [month for month in list_months_left_out(case, entitlement.gives) if month in facts]
-    sums = await _calculate_months_that_may_have_been_zero(work, case, entitlement.gives, months_left_out)
+    sums = await calculate_months_that_may_have_been_zero(work, case, entitlement.gives, months_left_out)
     for month in (month for month in months_left_out if sums.get(month) != 0):
         members = list_members(facts[month])
         [covered] = (await find_covered_members(work, case, entitlement.gives, members, [month])).values()
@@ -77,19 +72,6 @@ async def find_causes_in_months_left_out(
             cause = replace(cause, origin=f"{cause.origin} {sums[latest[0]]}", text=SUM_DIFFERS_TEXT)
         causes.append(cause)
     return causes
-
-
-async def _calculate_months_that_may_have_been_zero(
-    work: UnitOfWork, case: Case, gives: Giving, months: Iterable[date]
-) -> dict[date, Decimal]:
-    """If the formula's payments were not stored, a month of zero looks like one that was left out."""
-    sums = {}
-    for month in (one for one in months if is_departure_without_payments(case, find_calculation_of_month(case, one))):
-        entered = await load_entered_reference_amounts(work, case.edition.act.code)
-        with suppress(*CALCULATION_OBSTACLES):
-            if payment := calculate_month_again(case, gives, month, entered):
-                sums[month] = Decimal(payment.sum)
-    return sums
 
 
 async def _would_be_paid(work: UnitOfWork, case: Case, entitlement: Entitlement, month: date, facts: Facts) -> bool:
