@@ -132,6 +132,22 @@ async def test_kept_departure_is_reviewed_again_for_another_correction(
     assert await get_thousands(district, family) == [60] * 3
 
 
+async def test_kept_correction_does_not_hide_the_same_correction_of_another_quarter(
+    district: District, departures: pytest.MonkeyPatch, release: str
+) -> None:
+    half_year = [BENEFITS[0] | {"times": 6}]
+    await district.publish_edition(False, what=half_year, fields=FIELDS, grounds=[LARGE_FAMILY], once_a_year=None)
+    await enter_figure(district, "40000.00", month=7)
+    family = await grant_departing(district)
+    departures.undo()
+    await enter_figure(district, "43000.00")
+    assert await keep(district, family) is None
+    assert await list_causes(district) == []
+    await enter_figure(district, "43000.00", month=7)
+    [cause] = (await district.office.get_json(HEAD, f"/applications/{family}/benefit-review"))["causes"]
+    assert (cause["kind"], cause["since"]) == ("figure-corrected", "2016-07-01")
+
+
 async def test_departure_is_reviewed_again_when_its_reduction_is_quashed(
     district: District, departures: pytest.MonkeyPatch
 ) -> None:

@@ -32,6 +32,7 @@ class Cause:
     - `params`: the placeholders of its text.
     - `left_on`: the day on which a member left the household, if that is the change.
     - `text`: the code of its text, if that differs from `kind`.
+    - `stopped_months`: the months that it would concern too, if they were not stopped.
     """
 
     kind: CauseKind
@@ -40,10 +41,19 @@ class Cause:
     params: dict[str, object] = field(default_factory=dict)
     left_on: date | None = None
     text: str | None = None
+    stopped_months: tuple[date, ...] = ()
 
     @property
     def key(self) -> str:
         return f"{self.kind} {self.origin}"
+
+    def get_key_of_month(self, month: date) -> str:
+        """Another period's figure can be corrected to the same values, so a corrected figure is closed month by month."""
+        return f"{self.key} {month}" if self.kind == "figure-corrected" else self.key
+
+    @property
+    def keys_to_close(self) -> list[str]:
+        return sorted({self.get_key_of_month(month) for month in (*self.edits, *self.stopped_months)})
 
     @property
     def since(self) -> date:

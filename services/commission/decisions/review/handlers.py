@@ -27,7 +27,7 @@ async def keep_benefit(work: UnitOfWork, acting: ActorContext, application: UUID
     case = await _load_case_as_reviewer(work, acting, application)
     review = await _load_open_review(work, case, command.causes_digest)
     reasons = Personal(person=case.person, text=command.reasons)
-    review.log.keep_benefit(tuple(cause.key for cause in review.causes), reasons, acting.account, work.now)
+    review.log.keep_benefit(review.keys_to_close, reasons, acting.account, work.now)
     work.save_aggregate(review.log)
     return case.subject
 

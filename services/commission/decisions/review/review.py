@@ -54,14 +54,20 @@ class Review:
     stopped_since: date = date.max
 
     @property
+    def keys_to_close(self) -> tuple[str, ...]:
+        return tuple(sorted(key for cause in self.causes for key in cause.keys_to_close))
+
+    @property
     def digest(self) -> str:
-        return sha256("\n".join(sorted(cause.key for cause in self.causes)).encode()).hexdigest()
+        return sha256("\n".join(self.keys_to_close).encode()).hexdigest()
 
     def add_causes(self, causes: Iterable[Cause]) -> None:
         for cause in causes:
-            edits = {month: one for month, one in cause.edits.items() if month < self.stopped_since}
-            if edits and not self.log.is_closed(cause.key):
-                self.causes.append(replace(cause, edits=edits))
+            months = [month for month in cause.edits if not self.log.is_closed(cause.get_key_of_month(month))]
+            edits = {month: cause.edits[month] for month in months if month < self.stopped_since}
+            if edits and not self.log.is_closed(cause.key):  # Earlier releases closed a figure for all months.
+                stopped = tuple(month for month in months if month not in edits)
+                self.causes.append(replace(cause, edits=edits, stopped_months=stopped))
                 self.facts |= {month: apply_edits(self.facts[month], one) for month, one in edits.items() if one}
 
 
