@@ -1,5 +1,7 @@
 """Tells each case of an application what it must know of the others: an account, a dispute, a revocation, obligations."""
 
+import asyncio
+from functools import partial
 from itertools import pairwise
 
 from services.commission.contract.account import load_cases_of_application
@@ -17,19 +19,42 @@ from shared.contracts.money import Standing, StandingChanged
 from shared.contracts.obligations import ObligationsInherited
 from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.revocations import GrantRevoked
-from shared.contracts.successors import DebtDisputeChanged, DecisionCancelled
-from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.contracts.successors import DebtDisputeChanged, DecisionCancelled, RevocationSuperseded
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow
+
+REVOKED_SUCCESSORS_SQL = """
+select distinct subject from events registered join events revoked using (subject)
+where registered.type = 'ApplicationRegistered' and registered.data::jsonb #>> '{predecessors,0,application}' is not null
+  and revoked.type = 'GrantRevoked'"""
 
 
 async def when_case_changes_then_update_its_chain(work: UnitOfWork, row: EventRow) -> None:
+    await _update_chain(work, row.subject or "")
+
+
+async def update_revoked_chains_at_start(node: ServiceNode) -> None:
+    """Releases before 1.3.0 did not publish `RevocationSuperseded`. The loop has nothing to do afterwards."""
+    await update_revoked_chains(node)
+    await asyncio.Event().wait()
+
+
+async def update_revoked_chains(node: ServiceNode) -> None:
+    for row in await node.store.pool.fetch(REVOKED_SUCCESSORS_SQL):
+        await node.execute_command(partial(_update_chain, subject=row["subject"]), SYSTEM_ACTOR)
+
+
+async def _update_chain(work: UnitOfWork, subject: str) -> str:
     """Publish only a difference from the present state, so the order and repetition of events do not matter."""
-    chain = await load_cases_of_application(work, await load_case(work, row.subject or ""))
+    chain = await load_cases_of_application(work, await load_case(work, subject))
     if len(chain) > 1 and not any(case.is_erased for case in chain):
         _pass_account_to_late_successors(work, chain)
         _publish_revocation(work, chain)
+        _supersede_revocations(work, chain)
         _publish_disputes(work, chain)
         _pass_obligations_on(work, chain)
+    return subject
 
 
 async def when_payment_changes_then_update_later_obligations(work: UnitOfWork, row: EventRow) -> None:
@@ -72,6 +97,13 @@ def _publish_revocation(work: UnitOfWork, chain: list[Case]) -> None:
         if case.get_latest_event(GrantRevoked) and not _has_own_money(case) and is_money_revoked(case) != is_revoked:
             standing = Standing(due=(), owed=ZERO_TENGE, repaid=ZERO_TENGE, is_revoked=is_revoked)
             work.record_integration_event(case.subject, StandingChanged(happened_at=work.now, standing=standing))
+
+
+def _supersede_revocations(work: UnitOfWork, chain: list[Case]) -> None:
+    revoking = [case for case in chain if case.get_latest_event(GrantRevoked)]
+    for case in revoking[:-1]:
+        if not case.get_latest_event(RevocationSuperseded):
+            work.record_integration_event(case.subject, RevocationSuperseded(happened_at=work.now))
 
 
 def _publish_disputes(work: UnitOfWork, chain: list[Case]) -> None:

@@ -20,7 +20,7 @@ from services.commission.payments.contract.money import find_contract_money, sav
 from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
 from shared.case.disputes.complaints import find_complaint
-from shared.case.disputes.revocation import find_standing_revocation
+from shared.case.disputes.revocation import find_standing_revocation, is_revoked_in_chain
 from shared.case.loading import load_case, load_case_with_predecessors
 from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.revocations import GrantRevoked
@@ -78,7 +78,7 @@ async def when_revocation_is_quashed_then_restore_grant(work: UnitOfWork, row: E
     case = await load_case(work, row.subject or "")
     if (complaint := find_complaint(case, decided.complaint)) is None:  # each event type has its own topic
         raise EventDependencyMissing(case.subject)
-    if case.is_erased or find_standing_revocation(case) or (author := case.events[row.id].author) is None:
+    if case.is_erased or await is_revoked_in_chain(work, case) or (author := case.events[row.id].author) is None:
         return
     if await was_ruling_handled(work, await load_case_with_predecessors(work, case), row.id):
         return

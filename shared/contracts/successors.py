@@ -78,6 +78,13 @@ class DebtDisputeChanged(CaseFact):
     is_disputed: bool
 
 
+class RevocationSuperseded(CaseFact):
+    """The head revoked the grant again, in a later case of the application.
+
+    From now on the later revocation stops the money, so a won complaint about this case's revocation restores nothing.
+    """
+
+
 class EarlierPaymentsCounted(BenefitEvent):
     """Payments made under the application's cancelled decisions were deducted from the payments due in this case.
 

@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass, replace
 from datetime import datetime
-from itertools import pairwise
 from typing import Literal
 from uuid import UUID
 
@@ -28,7 +27,7 @@ from shared.contracts.demands import DemandApplied, DemandIntended, DemandWithdr
 from shared.contracts.money import BenefitEvent, GrantResumed
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.revocations import GrantRevoked
-from shared.contracts.successors import DebtDisputeChanged
+from shared.contracts.successors import DebtDisputeChanged, RevocationSuperseded
 from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
 from shared.texts.languages import LANGUAGES, Language
 from shared.texts.texts import get_display_name_for_code, load_display_names
@@ -47,6 +46,7 @@ DEBT_DISPUTE_EVENT_TYPES = (
     *COMPLAINT_EVENT_TYPES,
     DebtDisputeChanged,
     GrantRevoked,
+    RevocationSuperseded,
     ContractBalanceChanged,
     BenefitEvent,
     DemandIntended,
@@ -241,7 +241,7 @@ def _list_changes_since_contested_stop(case: Case, complaint: CaseComplaint) -> 
     later = sorted(
         (event for event in case.events.values() if event.version > version), key=lambda event: event.version
     )
-    return [e.body for e in later if isinstance(e.body, GrantStopped | GrantResumed) and not _read_is_revoked(e.body)]
+    return [e.body for e in later if isinstance(e.body, GrantStopped | GrantResumed) and not _states_revocation(e.body)]
 
 
 def is_money_revoked(case: Case) -> bool:
@@ -249,14 +249,13 @@ def is_money_revoked(case: Case) -> bool:
 
     That lasts until the grant is restored, which can be later than the satisfaction of a complaint.
     """
-    return bool(_read_is_revoked(case.get_latest_event(ContractBalanceChanged) or case.get_latest_event(BenefitEvent)))
+    if balance := case.get_latest_event(ContractBalanceChanged):
+        return balance.is_revoked
+    return _states_revocation(case.get_latest_event(BenefitEvent))
 
 
-def _read_is_revoked(event: CaseFact | None) -> bool | None:
-    """Return None if the event does not state the standing of a contract or a benefit."""
-    if isinstance(event, ContractBalanceChanged):
-        return event.is_revoked
-    return event.standing.is_revoked if isinstance(event, BenefitEvent) and event.standing else None
+def _states_revocation(event: CaseFact | None) -> bool:
+    return isinstance(event, BenefitEvent) and event.standing is not None and event.standing.is_revoked
 
 
 def list_quashed_stops_awaiting_resumption(case: Case) -> list[GrantStopped]:
@@ -279,21 +278,11 @@ def list_reductions_to_undo(case: Case) -> list[Reduction]:
 
 
 def _is_still_revoked(case: Case, complaint: CaseComplaint) -> bool:
-    """Return whether the contested revocation is the case's latest, and still stops its contract or benefit."""
+    """Return whether the contested revocation is the application's latest, and still stops its contract or benefit."""
     contested = case.events.get(complaint.registered.contested) if complaint.registered.contested else None
-    if contested is None or contested.body is not case.get_latest_event(GrantRevoked) or not is_money_revoked(case):
+    if contested is None or case.get_latest_event(RevocationSuperseded):
         return False
-    revoked_at, won_at = contested.body.happened_at, complaint.decisions[-1].happened_at
-    return not any(at > revoked_at and at >= won_at for at in _list_times_of_restoration(case))
-
-
-def _list_times_of_restoration(case: Case) -> list[datetime]:
-    """After a restoration, a successor's own revocation can stop this case's money again."""
-    events = sorted(case.events.values(), key=lambda event: event.version)
-    stating = [event.body for event in events if _read_is_revoked(event.body) is not None]
-    return [
-        now.happened_at for before, now in pairwise(stating) if _read_is_revoked(before) and not _read_is_revoked(now)
-    ]
+    return contested.body is case.get_latest_event(GrantRevoked) and is_money_revoked(case)
 
 
 def is_overpayment_debt_disputed(case: Case) -> bool:

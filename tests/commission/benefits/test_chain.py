@@ -16,6 +16,7 @@ from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
 from services.commission.benefits.stop.rulings import was_ruling_handled
+from services.commission.chain_updates import update_revoked_chains
 from services.notification.cabinet.payment_messages import select_payment_message
 from shared.case.disputes.complaints import (
     is_benefit_resumption_awaited,
@@ -415,6 +416,22 @@ class TestRevocation:
         assert await stop(district, paid, "unreliable-data", "2016-04-01") is None
         stopped = await get_entitlement(district, paid)
         assert (stopped["owed"], stopped["disputed"]) == ("100.00", False)
+
+    async def test_revocation_that_an_earlier_release_left_disputed_is_superseded_at_start(
+        self, district: District, paid: UUID, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        office = district.office
+        with monkeypatch.context() as earlier_release:
+            earlier_release.setattr("services.commission.chain_updates._supersede_revocations", lambda *_: None)
+            await revoke(office, paid)
+            await quash_revocation(office, paid)
+            await revoke(office, await announce_successor(district, paid))
+            await office.wait_until_processed()
+        assert (await get_entitlement(district, paid))["disputed"]
+        await update_revoked_chains(office.node)
+        await office.wait_until_processed()
+        debt = await get_entitlement(district, paid)
+        assert (debt["owed"], debt["disputed"]) == ("100.00", False)
 
     @pytest.mark.parametrize("about", ["stop", "revocation"])
     async def test_complaint_suspends_an_earlier_cases_debt(

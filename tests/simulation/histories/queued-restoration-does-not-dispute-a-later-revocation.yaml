@@ -1,0 +1,27 @@
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, project.income: '50000.50', household: []}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: intend-revocation, at: intake A}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: revoke-grant, at: intake A}
+- {do: register-complaint, at: intake A}
+- {do: policy, enter: {four-eyes: true}}
+- {do: satisfy-complaint, at: intake A}
+- {do: policy, enter: {four-eyes: false}}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: file-report, at: expertise A2}
+- {do: grant-service, at: commission A2}
+- {do: notify, at: notification A2}
+- {do: intend-revocation, at: intake A2}
+- {do: waive-hearing, by: applicant, at: intake A2}
+- {do: revoke-grant, at: intake A2}
+- {do: wait, enter: {days: 150}}
+- {do: figure, enter: {days: 0, tenge: '39000.50'}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, project.income: '20000', household: []}, name: B}
+- {do: file-report, at: expertise B}
+- {do: grant-service, at: commission B}
+- {do: notify, at: notification B}
+- {do: draw-pay-list, at: payments}
