@@ -21,21 +21,25 @@ UNKNOWN_ADDRESS = "nobody@example.kz"
 class MailServer:
     """`state` is `accepts`, `refuses` or `away`. Until a move sets it, the mail loop does not run.
 
-    `accepted` has the day on which each message was accepted, by its id, and `texts` what they said.
+    `accepted` has the day on which each message was accepted, by its id, and `texts` what they said. `just_accepted`
+    has the ids of those that were accepted after the latest move.
     """
 
     world: World
     state: str = ""
     accepted: dict[str, date] = field(default_factory=dict)
+    just_accepted: set[str] = field(default_factory=set)
     texts: list[str] = field(default_factory=list)
 
     async def run_mail_loop(self) -> None:
-        system = self.world.office.system
+        system, accepted_before = self.world.office.system, set(self.accepted)
+        self.just_accepted = set()
         if not (self.state and system.is_settled):
             return
         settings = MailSettings.from_environment()
         with patch("services.notification.mail.smtp._open_connection", self._connect), suppress(MailServerUnavailable):
             await send_pending_mail(system.nodes["notification"], settings, [iter_pending_mail], datetime.now(UTC))
+        self.just_accepted = self.accepted.keys() - accepted_before
         await system.settle()
 
     def _connect(self, _: MailSettings) -> Mock:

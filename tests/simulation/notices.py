@@ -103,14 +103,17 @@ class NoticeRecord:
             self._hand_overs[notice] = record
         self.situations[f"recorded: {body['way']}"] += 1
 
-    def find_delivery(self, notice: Notice, cabinet_since: date | None) -> Delivery | None:
+    def find_delivery(
+        self, notice: Notice, cabinet_since: date | None, *, before_last_mail: bool = False
+    ) -> Delivery | None:
         """Return an official's record, or else the first delivery. `not-found` yields to any delivery."""
         hand_over = self._hand_overs.get(notice.id)
         if hand_over and hand_over.way != "not-found":
             return hand_over
+        is_unsent = before_last_mail and notice.id in self.mail.just_accepted
         day_by_way = {
             "cabinet": cabinet_since,
-            "email": None if notice.id in self._questions else self.mail.accepted.get(notice.id),
+            "email": None if is_unsent or notice.id in self._questions else self.mail.accepted.get(notice.id),
             "paper": self._papers.get(notice.id),
             "reply": self._replies.get(notice.id),
         }
@@ -215,7 +218,7 @@ class NoticeRecord:
             return
         cabinet_since = self.cabinets.get(case.applicant, date.max)
         could_log_in = cabinet_since <= notice.sent_on  # A cabinet that is opened later delivers nothing.
-        delivery = self.find_delivery(notice, cabinet_since if could_log_in else None)
+        delivery = self.find_delivery(notice, cabinet_since if could_log_in else None, before_last_mail=True)
         if not self._policies.get("delivery"):
             self.situations["lost untold, without the policy"] += delivery is None
             return

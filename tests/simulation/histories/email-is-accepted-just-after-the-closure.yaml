@@ -1,0 +1,33 @@
+- {do: policy, enter: {delivery: true}}
+- {do: mail, enter: {server: away}}
+- {do: wait, enter: {days: 164}}
+- {do: register, at: counter grant, enter: {applicant.number: firm-13, applicant.email: aliya@example.kz, applicant.kind: legal-entity}, name: D}
+- {do: admit, at: intake D}
+- {do: bring-documents, at: intake D}
+- {do: send-materials, at: intake D}
+- {do: name-experts, by: institute, at: expertise D}
+- {do: opine, by: expert, at: expertise D}
+- {do: opine, by: fourth-expert, at: expertise D}
+- {do: conclude, by: expert, at: expertise D}
+- {do: convene, at: commission D}
+- {do: wait, enter: {days: 14}}
+- {do: call-roll, at: commission D}
+- {do: discuss, at: commission D, item: D}
+- {do: vote, by: chair, at: commission D, item: D}
+- {do: vote, by: deputy, at: commission D, item: D}
+- {do: vote, by: member, at: commission D, item: D}
+- {do: close-vote, at: sitting D, item: D}
+- {do: draw-protocol, at: commission D}
+- {do: sign-protocol, by: deputy, at: sitting D}
+- {do: sign-protocol, by: member, at: sitting D}
+- {do: approve-protocol, by: chair, at: commission D}
+- {do: wait, enter: {days: 0}}
+- {do: notify, at: notification D}
+- {do: record-hand-over, at: notification D, enter: {way: in-person, 'on': day+0, note: Text}}
+- {do: wait, enter: {days: 14}}
+- {do: wait, enter: {days: 14}}
+- {do: wait, enter: {days: 1}}
+- {do: record-hand-over, at: notification D, enter: {way: not-found, 'on': day+0, note: Text}}
+- {do: wait, enter: {days: 15}}
+- {do: mail, enter: {server: accepts}}
+- {do: close-case, at: commission D}
