@@ -146,6 +146,9 @@ async def test_kept_correction_does_not_hide_the_same_correction_of_another_quar
     await enter_figure(district, "43000.00", month=7)
     [cause] = (await district.office.get_json(HEAD, f"/applications/{family}/benefit-review"))["causes"]
     assert (cause["kind"], cause["since"]) == ("figure-corrected", "2016-07-01")
+    raise_path = f"{district.payments_path}/figure-corrections"
+    assert await district.office.post_refused(HEAD, raise_path) == "no-benefit-to-raise"
+    assert await follow_review(district, family) == [60] * 3 + [69] * 3
 
 
 async def test_departure_is_reviewed_again_when_its_reduction_is_quashed(

@@ -43,7 +43,8 @@ class Review:
 
     - `facts`: each month's facts as they would be with the edits of these causes.
     - `members`: the pseudonyms of the people whose circumstances matter.
-    - `indexations`: would apply the corrected figures. It is empty unless they are the only cause, and only raise sums.
+    - `indexations`: would apply the corrected figures. It is empty unless they are the only cause, only raise sums, and
+      change no month that an official has kept.
     """
 
     log: ReviewLog
@@ -61,11 +62,16 @@ class Review:
     def digest(self) -> str:
         return sha256("\n".join(self.keys_to_close).encode()).hexdigest()
 
+    def list_open_months(self, cause: Cause) -> list[date]:
+        if self.log.is_closed(cause.key):  # Earlier releases closed a corrected figure for all months too.
+            return []
+        return [month for month in cause.edits if not self.log.is_closed(cause.get_key_of_month(month))]
+
     def add_causes(self, causes: Iterable[Cause]) -> None:
         for cause in causes:
-            months = [month for month in cause.edits if not self.log.is_closed(cause.get_key_of_month(month))]
+            months = self.list_open_months(cause)
             edits = {month: cause.edits[month] for month in months if month < self.stopped_since}
-            if edits and not self.log.is_closed(cause.key):  # Earlier releases closed a figure for all months.
+            if edits:
                 stopped = tuple(month for month in months if month not in edits)
                 self.causes.append(replace(cause, edits=edits, stopped_months=stopped))
                 self.facts |= {month: apply_edits(self.facts[month], one) for month, one in edits.items() if one}
@@ -106,7 +112,8 @@ async def load_review(work: UnitOfWork, case: Case) -> Review:
     has_changed_facts = bool(review.causes)
     figures = await check_figures(work, case, entitlement, list(review.facts) or list_payment_months(gives))
     review.add_causes(figures.causes.values())
-    if review.causes and figures.only_raises and not has_changed_facts:
+    has_kept_month = any(review.list_open_months(cause) != list(cause.edits) for cause in figures.causes.values())
+    if review.causes and figures.only_raises and not (has_changed_facts or has_kept_month):
         review.indexations = figures.indexations
     return review
 
