@@ -6,20 +6,22 @@ from itertools import pairwise
 
 from services.commission.contract.account import load_cases_of_application
 from shared.case.case import Case
-from shared.case.disputes.complaints import is_money_revoked, list_complaints_that_suspend_debt
+from shared.case.disputes.complaints import (
+    does_revocation_stop_money,
+    is_money_revoked,
+    list_complaints_that_suspend_debt,
+)
 from shared.case.disputes.revocation import find_standing_revocation
 from shared.case.loading import load_case
 from shared.case.money.demands import list_demands_to_lift
 from shared.case.money.payment_details import get_payment_details
-from shared.case.money.payment_status import ZERO_TENGE
 from shared.case.obligations.grant import get_earlier_obligations
 from shared.case.obligations.succession import summarize_obligations
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
-from shared.contracts.money import Standing, StandingChanged
 from shared.contracts.obligations import ObligationsInherited
 from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.revocations import GrantRevoked
-from shared.contracts.successors import DebtDisputeChanged, DecisionCancelled, RevocationSuperseded
+from shared.contracts.successors import DebtDisputeChanged, DecisionCancelled, RevocationEffectChanged
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow
@@ -35,7 +37,7 @@ async def when_case_changes_then_update_its_chain(work: UnitOfWork, row: EventRo
 
 
 async def update_revoked_chains_at_start(node: ServiceNode) -> None:
-    """Releases before 1.3.0 did not publish `RevocationSuperseded`. The loop has nothing to do afterwards."""
+    """Releases before 1.3.0 did not publish `RevocationEffectChanged`. The loop has nothing to do afterwards."""
     await update_revoked_chains(node)
     await asyncio.Event().wait()
 
@@ -50,8 +52,7 @@ async def _update_chain(work: UnitOfWork, subject: str) -> str:
     chain = await load_cases_of_application(work, await load_case(work, subject))
     if len(chain) > 1 and not any(case.is_erased for case in chain):
         _pass_account_to_late_successors(work, chain)
-        _publish_revocation(work, chain)
-        _supersede_revocations(work, chain)
+        _publish_revocations(work, chain)
         _publish_disputes(work, chain)
         _pass_obligations_on(work, chain)
     return subject
@@ -90,20 +91,15 @@ def _has_own_money(case: Case) -> bool:
     return bool((decision and decision.gives) or case.get_latest_event(ContractSigned))
 
 
-def _publish_revocation(work: UnitOfWork, chain: list[Case]) -> None:
-    """A case without money of its own must know whether its revocation still applies, to keep a won complaint's task."""
+def _publish_revocations(work: UnitOfWork, chain: list[Case]) -> None:
+    """A won complaint's task lasts while its revocation stops any money. A later revocation takes over all of it."""
     is_revoked = any(map(is_money_revoked, filter(_has_own_money, chain)))
-    for case in chain:
-        if case.get_latest_event(GrantRevoked) and not _has_own_money(case) and is_money_revoked(case) != is_revoked:
-            standing = Standing(due=(), owed=ZERO_TENGE, repaid=ZERO_TENGE, is_revoked=is_revoked)
-            work.record_integration_event(case.subject, StandingChanged(happened_at=work.now, standing=standing))
-
-
-def _supersede_revocations(work: UnitOfWork, chain: list[Case]) -> None:
     revoking = [case for case in chain if case.get_latest_event(GrantRevoked)]
-    for case in revoking[:-1]:
-        if not case.get_latest_event(RevocationSuperseded):
-            work.record_integration_event(case.subject, RevocationSuperseded(happened_at=work.now))
+    for case in revoking:
+        stops_money = is_revoked and case is revoking[-1]
+        if stops_money != does_revocation_stop_money(case):
+            effect = RevocationEffectChanged(happened_at=work.now, stops_money=stops_money)
+            work.record_integration_event(case.subject, effect)
 
 
 def _publish_disputes(work: UnitOfWork, chain: list[Case]) -> None:

@@ -60,7 +60,7 @@ from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.people import ListPaid, ListRecalculated, PeopleGranted, PeopleHeld, PeopleRecalculated
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.contracts.revocations import GrantRevoked
-from shared.contracts.successors import RevocationSuperseded
+from shared.contracts.successors import RevocationEffectChanged
 from shared.contracts.takeover import SpendingTakenOver
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -133,7 +133,7 @@ REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     GrantRevoked.name(): _combine(when_grant_is_revoked_then_stop_paying),
     RepaymentDemanded.name(): _combine(when_repayment_is_demanded_then_apply_it),
     DemandWithdrawn.name(): _combine(when_demand_is_cancelled_then_lift_it),
-    **dict.fromkeys((DemandApplied.name(), RevocationSuperseded.name()), when_case_changes_then_update_its_chain),
+    **dict.fromkeys((DemandApplied.name(), RevocationEffectChanged.name()), when_case_changes_then_update_its_chain),
     ComplaintDecided.name(): _combine(when_complaint_is_decided_then_carry_it_out),
     FigureSet.name(): when_figure_is_entered_then_index_benefits,
     BenefitRecalculated.name(): _combine(

@@ -78,11 +78,13 @@ class DebtDisputeChanged(CaseFact):
     is_disputed: bool
 
 
-class RevocationSuperseded(CaseFact):
-    """The head revoked the grant again, in a later case of the application.
+class RevocationEffectChanged(CaseFact):
+    """This case's revocation began or ceased to stop money in some case of the application.
 
-    From now on the later revocation stops the money, so a won complaint about this case's revocation restores nothing.
+    It ceases when all is restored, or when a later case is revoked. Until the first such event, the case's own money tells.
     """
+
+    stops_money: bool
 
 
 class EarlierPaymentsCounted(BenefitEvent):

@@ -148,7 +148,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         successors.GrantReplaced,
         successors.GrantReinstated,
         successors.DebtDisputeChanged,
-        successors.RevocationSuperseded,
+        successors.RevocationEffectChanged,
         obligations.ObligationsInherited,
         successors.EarlierPaymentsCounted,
         payment_orders.PayListDrawn,

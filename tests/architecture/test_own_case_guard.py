@@ -15,6 +15,7 @@ RUN_COMMANDS_WITHOUT_GUARD = {
     "services.commission.benefits.stop.upload": "its handler checks every person itself",
     "services.commission.payments.journal.subscription": "the system keeps the totals of an erased person",
     "services.commission.decisions.review.subscription": "the system records that a review has opened or ended",
+    "services.commission.chain_updates": "the system tells the cases of an application about each other",
     "services.commission.payments.order.api": "the system records that an agency read an order",
     "services.commission.payments.payment.api": "the system tells the people who were left off a pay list",
     "services.commission.sitting.api": "it records that an invitation was shown",

@@ -27,7 +27,7 @@ from shared.contracts.demands import DemandApplied, DemandIntended, DemandWithdr
 from shared.contracts.money import BenefitEvent, GrantResumed
 from shared.contracts.payment_orders import ContractBalanceChanged
 from shared.contracts.revocations import GrantRevoked
-from shared.contracts.successors import DebtDisputeChanged, RevocationSuperseded
+from shared.contracts.successors import DebtDisputeChanged, RevocationEffectChanged
 from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
 from shared.texts.languages import LANGUAGES, Language
 from shared.texts.texts import get_display_name_for_code, load_display_names
@@ -46,7 +46,7 @@ DEBT_DISPUTE_EVENT_TYPES = (
     *COMPLAINT_EVENT_TYPES,
     DebtDisputeChanged,
     GrantRevoked,
-    RevocationSuperseded,
+    RevocationEffectChanged,
     ContractBalanceChanged,
     BenefitEvent,
     DemandIntended,
@@ -278,11 +278,19 @@ def list_reductions_to_undo(case: Case) -> list[Reduction]:
 
 
 def _is_still_revoked(case: Case, complaint: CaseComplaint) -> bool:
-    """Return whether the contested revocation is the application's latest, and still stops its contract or benefit."""
+    """Return whether the contested revocation is the case's latest, and still stops a contract or benefit."""
     contested = case.events.get(complaint.registered.contested) if complaint.registered.contested else None
-    if contested is None or case.get_latest_event(RevocationSuperseded):
-        return False
-    return contested.body is case.get_latest_event(GrantRevoked) and is_money_revoked(case)
+    return (
+        contested is not None
+        and contested.body is case.get_latest_event(GrantRevoked)
+        and does_revocation_stop_money(case)
+    )
+
+
+def does_revocation_stop_money(case: Case) -> bool:
+    """Return whether the revocation that was made in this case stops money in any case of the application."""
+    effect = case.get_latest_event(RevocationEffectChanged)
+    return effect.stops_money if effect else is_money_revoked(case)
 
 
 def is_overpayment_debt_disputed(case: Case) -> bool:

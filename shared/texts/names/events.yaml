@@ -54,7 +54,7 @@ RevocationIntended: {kk: "Берілгеннің күшін жою ниеті х
 DebtDisputeChanged: {kk: "Басқа істегі шағымға байланысты қарыздың мәртебесі өзгерді", ru: "Статус долга изменился из-за жалобы в другом деле", en: "A complaint in another case changed the status of the debt"}
 RevocationNoticeDelivered: {kk: "Күшін жою туралы хабарламаның табыс етілген күні жазылды", ru: "Записан день вручения уведомления об отмене", en: "The delivery of the notice of revocation was recorded"}
 RevocationDropped: {kk: "Берілгені күшінде қалдырылды", ru: "Назначенное оставлено в силе", en: "The grant was left in force"}
-RevocationSuperseded: {kk: "Берілгеннің күші кейінгі істе қайта жойылды", ru: "Назначенное повторно отменено в более позднем деле", en: "The grant was cancelled again in a later case"}
+RevocationEffectChanged: {kk: "Күшін жою туралы шешімнің төлемдерге әсері өзгерді", ru: "Изменилось действие решения об отмене на выплаты", en: "The effect of a cancellation on the payments changed"}
 GrantRevoked: {kk: "Берілгеннің күші жойылды", ru: "Назначенное отменено", en: "The grant was cancelled"}
 DemandIntended: {kk: "Талап қою ниеті хабарланды", ru: "Объявлено о намерении предъявить требование", en: "A demand was announced"}
 RepaymentDemanded: {kk: "Алушыға талап қойылды", ru: "Получателю предъявлено требование", en: "A demand was made of the recipient"}

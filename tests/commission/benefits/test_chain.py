@@ -422,7 +422,7 @@ class TestRevocation:
     ) -> None:
         office = district.office
         with monkeypatch.context() as earlier_release:
-            earlier_release.setattr("services.commission.chain_updates._supersede_revocations", lambda *_: None)
+            earlier_release.setattr("services.commission.chain_updates._publish_revocations", lambda *_: None)
             await revoke(office, paid)
             await quash_revocation(office, paid)
             await revoke(office, await announce_successor(district, paid))

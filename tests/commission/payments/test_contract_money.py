@@ -7,6 +7,7 @@ import pytest
 
 from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.payments import describe_grant_payment
+from shared.case.disputes.complaints import is_benefit_resumption_awaited, list_complaints
 from shared.case.money.payment_orders import find_contract_task
 from tests.commission.calculated import require_journal_to_agree
 from tests.commission.competitions import JURY
@@ -336,7 +337,7 @@ class TestDebt:
         assert (shown["outcome"], shown["sum"]) == ("returned", "100000.00")
 
 
-async def test_contracts_that_do_not_fit_together_both_wait_for_restoration(signed: Grant) -> None:
+async def test_contracts_that_do_not_fit_together_wait_until_both_are_restored(signed: Grant) -> None:
     """The contracts are for 600,000 and 300,000. A budget of 700,000 covers either."""
     office, competition = signed.office, signed.competition
     successor = Grant(
@@ -351,6 +352,15 @@ async def test_contracts_that_do_not_fit_together_both_wait_for_restoration(sign
     await quash_revocation(office, successor.application)
     waiting = (await office.get_json(HEAD, f"{signed.payments_path}/confirmations"))["waiting"]
     assert (len(waiting), await signed.get_reserved()) == (2, ZERO)
+
+    await signed.set_budget("900000")
+    for one, is_awaited in ((successor, True), (signed, False)):
+        [request] = [request for request in waiting if request["application"] == str(one.application)]
+        await office.post_ok(EXECUTOR, f"/confirmations/{request['id']}/approval")
+        await office.wait_until_processed()
+        case = await office.load_case(successor.application)
+        won = [complaint for complaint in list_complaints(case) if complaint.about == "revocation"]
+        assert is_benefit_resumption_awaited(case, *won) == is_awaited
 
 
 async def test_payment_of_money_that_was_granted_again_overdraws_the_budgets(signed: Grant) -> None:
