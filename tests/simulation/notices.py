@@ -77,6 +77,7 @@ class NoticeRecord:
     _papers: dict[str, date] = field(default_factory=dict)
     _replies: dict[str, date] = field(default_factory=dict)
     _questions: set[str] = field(default_factory=set)
+    _report_requests: dict[tuple[str, int], Notice] = field(default_factory=dict)
     _contestable: dict[str, Notice] = field(default_factory=dict)
     _is_policy_in_transit: bool = False
     _records_in_transit: set[str] = field(default_factory=set)
@@ -155,9 +156,10 @@ class NoticeRecord:
                 "type": "ObligationReviewed",
                 "outcome": "returned",
             }:
-                self.limits[case.name, "report"] = notice
+                self.limits[case.name, "report"] = self._report_requests[case.name, event["review"]] = notice
             case {"type": "ObligationReviewed", "outcome": "breached"}:
                 self.limits.pop((case.name, "report"), None)
+                self._report_requests.pop((case.name, event["review"]), None)
             case {"type": "MessagePosted"}:  # Its e-mail lacks the text.
                 self._questions.add(notice.id)
             case {"type": "PackageCorrected"}:
@@ -188,7 +190,7 @@ class NoticeRecord:
             notice = self._contestable.get(case.name if event["about"] == "decision" else event["contested"])
             await self._check_loss(case, "complaint", notice)
         if event["type"] == "DemandIntended" and event["review"] and not self._records_in_transit:
-            await self._check_loss(case, "report", self.limits.get((case.name, "report")))
+            await self._check_loss(case, "report", self._report_requests.get((case.name, event["review"])))
         for right in self._list_lost_rights(event):
             await self._check_loss(case, right, self.limits.pop((case.name, right), None))
 

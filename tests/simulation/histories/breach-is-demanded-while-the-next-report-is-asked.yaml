@@ -1,0 +1,15 @@
+- {do: policy, enter: {delivery: true}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, project.income: '400000', project.born: '2020-01-20', household: [person-3], applicant.email: nobody@example.kz, project.title: A}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: wait, enter: {days: 30}}
+- {do: hand-in-report, by: applicant, at: intake A}
+- {do: record-breach, at: intake A}
+- {do: intend-demand-for-breach, at: intake A, enter: {sum: '500'}}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: demand-repayment, at: intake A}
+- {do: wait, enter: {days: 35}}
+- {do: withdraw-demand, at: intake A}
+- {do: intend-demand-for-breach, at: intake A, enter: {sum: '500'}}
