@@ -9,8 +9,10 @@ from dataclasses import dataclass, field
 
 from shared.kernel.commands.cache import clear_cache
 from shared.kernel.runtime.cancellation import cancel_and_wait
+from shared.kernel.store.event_store import OutcomeUnknown
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.kernel.subscriptions.subscription import IDLE_POLL_SECONDS
+from shared.refusal import DatabaseUnavailable
 
 
 class Crash(BaseException):
@@ -60,6 +62,10 @@ class SteppedLoop:
             await self.run()
         except Crash:
             clear_cache()
+        except DatabaseUnavailable as error:
+            # A loop's command commits in another task, where a crash is a lost connection. The service restarts the loop.
+            if not isinstance(error.__cause__, OutcomeUnknown):
+                raise
         finally:
             del _loops_by_task[task]
             self._paused.set()
