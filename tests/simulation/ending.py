@@ -71,6 +71,7 @@ class Ending:
                 continue
             if (waits := waits + 1) > MAX_WAITS_PER_CASE:
                 if await self._move_another_item_of_sitting(case):
+                    waits = MAX_WAITS_PER_CASE - 1  # That step may have begun a hearing, which needs one more wait.
                     continue
                 break
             if waits % WAITS_BEFORE_CONVENING_AGAIN == 0:
