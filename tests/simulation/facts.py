@@ -25,6 +25,7 @@ from tests.simulation.model.law import RANKED_KINDS
 from tests.simulation.model.ledger import Fact
 from tests.simulation.model.oracle import Oracle
 from tests.simulation.moves import Move
+from tests.simulation.notices import parse_day
 from tests.simulation.office import COMMISSION, POVERTY_LINES, Json
 from tests.simulation.world import KnownCase, World
 
@@ -113,6 +114,7 @@ class Reporter:
     _number_by_account: dict[str, str] = field(default_factory=dict)
     _share_by_entitlement: dict[str, str] = field(default_factory=dict)
     _time_by_recalculation: dict[str, str] = field(default_factory=dict)
+    _sitting_days: dict[str, str] = field(default_factory=dict)
     _is_raising_to_figures: bool = False
     _was_settled: bool = True
     _demanded_sums: list[Decimal] = field(default_factory=list)
@@ -254,8 +256,11 @@ class Reporter:
             else:
                 name, body = self._registration
                 self.tell(name, case.name, **body | {"of": case.kind})
+        elif row.type == "ApplicationScheduled":
+            self._sitting_days[case.name] = str(parse_day(data["starts_at"]))
         elif name := FACT_BY_EVENT.get(row.type):
-            self.tell(name, case.name, is_late=row.source_service != "commission")
+            body = {"held_on": self._sitting_days.get(case.name, str(self.world.today))} if name == "vote" else {}
+            self.tell(name, case.name, is_late=row.source_service != "commission", **body)
             if name == "vote" and case.kind != "benefit" and data["step"]["outcome"] == "granted":
                 voted = {"voted": Decimal((await self.world.load(case)).awarded)}
                 self.oracle.compare(Fact(name, self.world.today, case.name, voted))

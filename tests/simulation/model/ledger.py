@@ -256,8 +256,9 @@ class Ledger:
         self.cases[fact.case].proposal = {}
 
     def vote(self, fact: Fact) -> None:
+        """A vote counts for the day of its sitting, even if it is recorded after New Year."""
         if len(fact.case) == 1:
-            self.cases[fact.case].year = fact.day.year
+            self.cases[fact.case].year = max(fact.get_date("held_on"), self.get_chain(fact).received).year
 
     def grant(self, fact: Fact) -> None:
         chain = self.get_chain(fact)

@@ -1,0 +1,14 @@
+- {do: wait, enter: {days: 50}}
+- {do: register, at: counter benefit, enter: {applicant.number: person-1, project.happened_on: printed-today, household: [person-4], project.title: A}, name: A}
+- {do: pass-on, at: expertise A}
+- {do: file-report, at: expertise A}
+- {do: inquire, at: expertise A}
+- {do: compute-income, at: expertise A}
+- {do: convene, at: commission A}
+- {do: wait, enter: {days: 3}}
+- {do: call-roll, at: commission A}
+- {do: discuss, at: sitting A, item: A}
+- {do: wait, enter: {days: 7}}
+- {do: propose-help, at: sitting A, item: A, enter: {what: taught-at-home}}
+- {do: close-vote, at: commission A, item: A}
+- {do: correct-vote, at: commission A, item: A, enter: {choice: for, reasons: Text}}
