@@ -417,7 +417,7 @@ class TestRevocation:
         stopped = await get_entitlement(district, paid)
         assert (stopped["owed"], stopped["disputed"]) == ("100.00", False)
 
-    async def test_revocation_that_an_earlier_release_left_disputed_is_superseded_at_start(
+    async def test_start_ends_the_dispute_that_an_earlier_release_left_after_a_second_revocation(
         self, district: District, paid: UUID, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         office = district.office

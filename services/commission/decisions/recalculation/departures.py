@@ -23,6 +23,7 @@ from shared.rules.evaluation import Unknown
 
 
 def ends_payments(calculation: Calculation, decided: Calculation) -> bool:
+    """Return whether a ground of refusal has come to hold since the decision, or no benefit applies any more."""
     return bool(set(calculation.grounds) - set(decided.grounds) or (decided.what and not calculation.what))
 
 

@@ -44,7 +44,7 @@ class Review:
     - `facts`: each month's facts as they would be with the edits of these causes.
     - `members`: the pseudonyms of the people whose circumstances matter.
     - `indexations`: would apply the corrected figures. It is empty unless they are the only cause, only raise sums, and
-      change no month that an official has kept.
+      change no month whose review an official has closed.
     """
 
     log: ReviewLog
@@ -63,7 +63,8 @@ class Review:
         return sha256("\n".join(self.keys_to_close).encode()).hexdigest()
 
     def list_open_months(self, cause: Cause) -> list[date]:
-        if self.log.is_closed(cause.key):  # Earlier releases closed a corrected figure for all months too.
+        """A cause's own key closes all its months. Before 1.3.0, corrected figures were closed that way too."""
+        if self.log.is_closed(cause.key):
             return []
         return [month for month in cause.edits if not self.log.is_closed(cause.get_key_of_month(month))]
 
@@ -112,8 +113,8 @@ async def load_review(work: UnitOfWork, case: Case) -> Review:
     has_changed_facts = bool(review.causes)
     figures = await check_figures(work, case, entitlement, list(review.facts) or list_payment_months(gives))
     review.add_causes(figures.causes.values())
-    has_kept_month = any(review.list_open_months(cause) != list(cause.edits) for cause in figures.causes.values())
-    if review.causes and figures.only_raises and not (has_changed_facts or has_kept_month):
+    has_closed_month = any(review.list_open_months(cause) != list(cause.edits) for cause in figures.causes.values())
+    if review.causes and figures.only_raises and not (has_changed_facts or has_closed_month):
         review.indexations = figures.indexations
     return review
 
