@@ -1,6 +1,5 @@
 """Tells each case of an application what it must know of the others: an account, a dispute, a revocation, obligations."""
 
-import asyncio
 from functools import partial
 from itertools import pairwise
 
@@ -36,13 +35,8 @@ async def when_case_changes_then_update_its_chain(work: UnitOfWork, row: EventRo
     await _update_chain(work, row.subject or "")
 
 
-async def update_revoked_chains_at_start(node: ServiceNode) -> None:
-    """Releases before 1.3.0 did not publish `RevocationEffectChanged`. The loop has nothing to do afterwards."""
-    await update_revoked_chains(node)
-    await asyncio.Event().wait()
-
-
 async def update_revoked_chains(node: ServiceNode) -> None:
+    """Releases before 1.3.0 did not publish `RevocationEffectChanged`."""
     for row in await node.store.pool.fetch(REVOKED_SUCCESSORS_SQL):
         await node.execute_command(partial(_update_chain, subject=row["subject"]), SYSTEM_ACTOR)
 

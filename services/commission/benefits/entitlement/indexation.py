@@ -1,6 +1,5 @@
 """Recalculates provisional months when the figure that they have waited for is entered, or arrives in a file."""
 
-import asyncio
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date
@@ -76,13 +75,8 @@ def has_batch_in_commit(work: UnitOfWork, queue: Aggregate) -> bool:
     return any(from_json(row.meta).get("cause") in causes for row in changes)
 
 
-async def run_indexation_at_start(node: ServiceNode) -> None:
-    """A process reads the files of figures only once, so this loop has nothing to do afterwards."""
-    await index_by_figures_in_files(node)
-    await asyncio.Event().wait()
-
-
 async def index_by_figures_in_files(node: ServiceNode) -> None:
+    """A process reads the files of figures only once, so this runs only at its start."""
     acts = {
         edition.act.code
         for edition in await load_regulation_edition_contents(node.store)
