@@ -9,7 +9,6 @@ from dataclasses import dataclass, field
 
 from shared.kernel.commands.cache import clear_cache
 from shared.kernel.runtime.cancellation import cancel_and_wait
-from shared.kernel.store.event_store import OutcomeUnknown
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.kernel.subscriptions.subscription import IDLE_POLL_SECONDS
 from shared.refusal import DatabaseUnavailable
@@ -17,6 +16,10 @@ from shared.refusal import DatabaseUnavailable
 
 class Crash(BaseException):
     """The process died at a failpoint. No handler in the product catches this."""
+
+
+class CrashOutsideLoop(ConnectionResetError):
+    """A command commits in another task. Its caller learns no outcome, and retries with the same key."""
 
 
 @dataclass(eq=False)
@@ -63,8 +66,8 @@ class SteppedLoop:
         except Crash:
             clear_cache()
         except DatabaseUnavailable as error:
-            # A loop's command commits in another task, where a crash is a lost connection. The service restarts the loop.
-            if not isinstance(error.__cause__, OutcomeUnknown):
+            # The service restarts the loop. `OutcomeUnknown` holds only the name of the connection's error.
+            if str(error.__cause__) != CrashOutsideLoop.__name__:
                 raise
         finally:
             del _loops_by_task[task]

@@ -52,13 +52,17 @@ def add_working_days(day: date, count: int, days_off: set[date]) -> date:
     return day
 
 
+def _build_report_key(case: KnownCase, event: Json) -> tuple[str, str]:
+    return f"{case.name}, review {event['review']}", "report"
+
+
 @dataclass
 class NoticeRecord:
     """Checks each right that an applicant loses to a time limit.
 
     - `cabinets`: since when each account can log in.
     - `known_cabinets`: the day by which every service knew that the account can log in.
-    - `limits`: the notice that started a time limit, by the case's name and the right.
+    - `limits`: the notice that started a time limit, by the case's name and the right. Each report has its own.
     - `crossed`: the rights that the last command took too early, by the notice whose record was still on its way.
     - `situations`: counts what the history has met.
     """
@@ -77,7 +81,6 @@ class NoticeRecord:
     _papers: dict[str, date] = field(default_factory=dict)
     _replies: dict[str, date] = field(default_factory=dict)
     _questions: set[str] = field(default_factory=set)
-    _report_requests: dict[tuple[str, int], Notice] = field(default_factory=dict)
     _contestable: dict[str, Notice] = field(default_factory=dict)
     _is_policy_in_transit: bool = False
     _records_in_transit: set[str] = field(default_factory=set)
@@ -156,10 +159,9 @@ class NoticeRecord:
                 "type": "ObligationReviewed",
                 "outcome": "returned",
             }:
-                self.limits[case.name, "report"] = self._report_requests[case.name, event["review"]] = notice
+                self.limits[_build_report_key(case, event)] = notice
             case {"type": "ObligationReviewed", "outcome": "breached"}:
-                self.limits.pop((case.name, "report"), None)
-                self._report_requests.pop((case.name, event["review"]), None)
+                self.limits.pop(_build_report_key(case, event), None)
             case {"type": "MessagePosted"}:  # Its e-mail lacks the text.
                 self._questions.add(notice.id)
             case {"type": "PackageCorrected"}:
@@ -190,7 +192,7 @@ class NoticeRecord:
             notice = self._contestable.get(case.name if event["about"] == "decision" else event["contested"])
             await self._check_loss(case, "complaint", notice)
         if event["type"] == "DemandIntended" and event["review"] and not self._records_in_transit:
-            await self._check_loss(case, "report", self._report_requests.get((case.name, event["review"])))
+            await self._check_loss(case, "report", self.limits.get(_build_report_key(case, event)))
         for right in self._list_lost_rights(event):
             await self._check_loss(case, right, self.limits.pop((case.name, right), None))
 

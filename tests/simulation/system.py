@@ -36,7 +36,7 @@ from shared.web.available_commands.dry_run import CommandWithDryRunResult, dry_r
 from shared.web.available_commands.offer import CandidateCommand
 from tests.journeys.links import build_apps_with_borrowed_routes
 from tests.simulation.databases import SavedDatabase
-from tests.simulation.loops import Crash, SteppedLoop, is_in_stepped_loop, wait_for_turn
+from tests.simulation.loops import Crash, CrashOutsideLoop, SteppedLoop, is_in_stepped_loop, wait_for_turn
 from tests.simulation.network import Network
 from tests.simulation.shortcuts import build_counting_replacements
 from tests.support.in_process_jobs import MODULES_THAT_START_JOBS, run_job_in_thread
@@ -166,7 +166,7 @@ class SimulatedSystem(EmbeddedSystem):
             if is_in_stepped_loop():
                 raise Crash
             clear_cache()
-            raise ConnectionResetError  # A command's caller learns no outcome, and it is retried with the same key.
+            raise CrashOutsideLoop
 
     async def save_state(self) -> None:
         await self.settle()
