@@ -151,6 +151,24 @@ async def test_kept_correction_does_not_hide_the_same_correction_of_another_quar
     assert await follow_review(district, family) == [60] * 3 + [69] * 3
 
 
+async def test_review_tells_its_open_months_from_a_closed_quarter_between_them(district: District) -> None:
+    await district.publish_edition(False, what=[BENEFITS[0] | {"times": 9}], fields=FIELDS, once_a_year=None)
+    for month in (7, 10):
+        await enter_figure(district, "40000.00", month=month)
+    family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(2))
+    assert await grant(district, family, "help") is None
+    await enter_figure(district, "43000.00", month=7)
+    assert await keep(district, family) is None
+    for month in (4, 10):
+        await enter_figure(district, "43000.00", month=month)
+    offers = await district.office.get_json(HEAD, f"/applications/{family}/commands?command=recalculate-benefit")
+    [offer] = [one for one in offers if one["item"] == "review"]
+    shown = {row["name"]: row["value"] for row in offer["says"]}
+    assert shown["review_causes"].endswith(": Сәуір 2016 – Маусым 2016, Қазан 2016 – Желтоқсан 2016.")
+    assert shown["closed_months"] == "Шілде 2016 – Қыркүйек 2016"
+    assert await follow_review(district, family) == [69] * 9
+
+
 async def test_departure_is_reviewed_again_when_its_reduction_is_quashed(
     district: District, departures: pytest.MonkeyPatch
 ) -> None:

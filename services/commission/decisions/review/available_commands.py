@@ -17,7 +17,7 @@ from shared.case.case import Case
 from shared.case.disputes.reduction import find_open_reduction_hearing
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
-from shared.texts.texts import get_display_name_for_code
+from shared.texts.texts import format_months, get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand
 
 REVIEW_ITEM = "review"
@@ -70,4 +70,7 @@ async def _fill_in_changes(
         "household": present_household(list_members(facts)),
     }
     summary = {**offer.summary_values, "filled_in": get_display_name_for_code("review-causes", note, language)}
+    closed = [month for month in review.closed_months if month >= since and month.isoformat() in offer.choices["since"]]
+    if closed:
+        summary["closed_months"] = format_months(sorted(closed), language)
     return replace(offer, item=REVIEW_ITEM, title=title, present_values=present, summary_values=summary)

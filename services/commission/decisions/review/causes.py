@@ -6,7 +6,7 @@ from typing import Literal
 
 from services.commission.decisions.recalculation.facts import Edits
 from shared.texts.languages import Language
-from shared.texts.texts import format_month_run, load_display_names
+from shared.texts.texts import format_months, load_display_names
 
 CauseKind = Literal[
     "member-reported",
@@ -60,6 +60,6 @@ class Cause:
         return min(self.edits)
 
     def describe(self, language: Language) -> str:
-        months = format_month_run(sorted(self.edits), language)
+        months = format_months(sorted(self.edits), language)
         text = load_display_names("review-causes")[self.text or self.kind]
         return text.render(language, {**self.params, "months": months})

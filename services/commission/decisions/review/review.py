@@ -44,7 +44,8 @@ class Review:
     - `facts`: each month's facts as they would be with the edits of these causes.
     - `members`: the pseudonyms of the people whose circumstances matter.
     - `indexations`: would apply the corrected figures. It is empty unless they are the only cause, only raise sums, and
-      change no month whose review an official has closed.
+      change none of `closed_months`.
+    - `closed_months`: the months with a corrected figure whose review an official has closed.
     """
 
     log: ReviewLog
@@ -53,6 +54,7 @@ class Review:
     members: list[str] = field(default_factory=list)
     indexations: list[BenefitRecalculated] = field(default_factory=list)
     stopped_since: date = date.max
+    closed_months: set[date] = field(default_factory=set)
 
     @property
     def keys_to_close(self) -> tuple[str, ...]:
@@ -113,8 +115,9 @@ async def load_review(work: UnitOfWork, case: Case) -> Review:
     has_changed_facts = bool(review.causes)
     figures = await check_figures(work, case, entitlement, list(review.facts) or list_payment_months(gives))
     review.add_causes(figures.causes.values())
-    has_closed_month = any(review.list_open_months(cause) != list(cause.edits) for cause in figures.causes.values())
-    if review.causes and figures.only_raises and not (has_changed_facts or has_closed_month):
+    for cause in figures.causes.values():
+        review.closed_months |= cause.edits.keys() - review.list_open_months(cause)
+    if review.causes and figures.only_raises and not (has_changed_facts or review.closed_months):
         review.indexations = figures.indexations
     return review
 
