@@ -26,9 +26,10 @@ from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow
 
 REVOKED_SUCCESSORS_SQL = """
-select distinct subject from events registered join events revoked using (subject)
-where registered.type = 'ApplicationRegistered' and registered.data::jsonb #>> '{predecessors,0,application}' is not null
-  and revoked.type = 'GrantRevoked'"""
+select subject from events successor
+where type = 'ApplicationRegistered' and data::jsonb #>> '{predecessors,0,application}' is not null
+  and exists (select from events where subject = successor.subject and type = 'GrantRevoked' offset 0)"""
+"""`offset 0` prevents a join, for which PostgreSQL overestimates the successors and scans every event."""
 
 
 async def when_case_changes_then_update_its_chain(work: UnitOfWork, row: EventRow) -> None:
