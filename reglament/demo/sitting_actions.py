@@ -42,7 +42,7 @@ class SittingActions:
             *step_requests.convene_sitting(body, starts_at, self.case.texts.sitting_place, items)
         )
         self.case.sitting = result["id"]
-        return ""
+        return str(result["after"])
 
     async def hold_sitting(self, act: ScriptedCaseAction) -> str:
         """Hold the sitting: record attendance, a note on the application and the proposed benefit, if any."""

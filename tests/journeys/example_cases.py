@@ -20,5 +20,6 @@ PORTAL_CASES = [(code, name) for code, name in ALL_EXAMPLE_CASES if name.startsw
 
 async def play_and_compare(published: PublishedEdition, example_case: ExampleCase, driver: ExampleCaseDriver) -> None:
     result = build_example_case_json_output(await driver.play_all_actions(), published, seconds=0)
-    assert compare_case_with_expected_result(result, published, example_case) == []
+    differences = compare_case_with_expected_result(result, published, example_case)
+    assert not differences, differences
     assert result["cabinet"]["status"] == example_case.expect.outcome

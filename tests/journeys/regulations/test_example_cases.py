@@ -261,6 +261,17 @@ async def test_unexpected_refusal_names_its_code_and_its_action(installation: In
     assert refused.value.__notes__ == ["The script stopped at register, 2026-03-02 10:00."]
 
 
+async def test_script_waits_for_a_convened_sitting_before_it_moves_the_clock(installation: Installation) -> None:
+    """Otherwise notification, which has not heard of the sitting, escalates the step that convenes it."""
+    published, example_case = load_example_case("shymkent-2019/new-business-ideas", "late-contract")
+    start = parse_local_time(example_case.acts[0].receipt, published.edition.act.zone)
+    driver = ExampleCaseDriver(await installation.get_stage(published.edition.code, start), example_case)
+    for act in example_case.acts[:4]:
+        await driver.perform_action(act)
+    assert act.do == "convene"
+    assert driver.after.startswith(f"commission:{driver.application}@")
+
+
 @pytest.mark.exhaustive
 @pytest.mark.typesets
 async def test_act_uploaded_as_an_archive_needs_no_local_folder(installation: Installation, tmp_path: Path) -> None:
