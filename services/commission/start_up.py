@@ -15,6 +15,6 @@ def register_start_up_jobs(node: ServiceNode) -> None:
 
 
 async def _run_once(job: Callable[[ServiceNode], Awaitable[None]], node: ServiceNode) -> None:
-    """The node restarts a loop that ends. So a failed job is repeated, and a finished one must wait."""
+    """Run the job, and then wait until the node stops: the node restarts any loop that fails or returns."""
     await job(node)
     await asyncio.Event().wait()

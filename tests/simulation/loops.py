@@ -19,7 +19,7 @@ class Crash(BaseException):
 
 
 class CrashOutsideLoop(ConnectionResetError):
-    """A command commits in another task. Its caller learns no outcome, and retries with the same key."""
+    """An injected crash in the task that commits a command. The caller learns no outcome, and retries with the same key."""
 
 
 @dataclass(eq=False)
