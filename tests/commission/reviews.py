@@ -37,10 +37,12 @@ async def set_up_district(office: CommissionDriver, monkeypatch: pytest.MonkeyPa
 
 
 async def enter_figure(district: District, tenge: str, code: str = "poverty-line", month: int = 4) -> None:
+    """Wait for the indexation, which would otherwise take a later correction for the figure's first value."""
     figure = FigureSet(
         happened_at=district.office.clock.at, figure=code, since=date(2016, month, 1), tenge=tenge, source="-"
     )
     await district.office.deliver_event("intake", f"figures:{load_memorial_days_edition().edition.act.code}", figure)
+    await district.office.wait_until_processed()
 
 
 def build_answers(members: int, income: int = 180_000) -> dict[str, str]:
