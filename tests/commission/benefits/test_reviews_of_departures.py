@@ -106,6 +106,21 @@ async def test_month_that_a_departure_left_out_is_reviewed_and_not_raised(
     assert await get_thousands(district, family) == [raised] * 2
 
 
+async def test_recalculation_pays_a_freed_month_whose_review_was_closed(district: District) -> None:
+    other = await district.create_application(NEWBORN, answers=build_answers(0, income=0))
+    assert await grant(district, other, "help") is None
+    await recalculate(district, other, 6, CHILD, income=0)
+    family = await grant_departing(district)
+    await recalculate(district, other, 6, income=0)
+    assert await list_causes(district) == ["month-freed"]
+    assert await keep(district, family) is None
+    assert await get_thousands(district, family) == [60] * 2
+    await enter_figure(district, "43000.00")
+    assert await list_causes(district) == ["figure-corrected"] * 2
+    assert await keep(district, other) is None  # The corrected figure concerns that household too.
+    assert await follow_review(district, family) == [69] * 3
+
+
 @pytest.mark.parametrize(
     ("ground", "second_line"),
     [
