@@ -1,5 +1,5 @@
 # `make run` starts Reglament and runs one case. `make test` and `make test-system` check it. `make help` lists all targets.
-IS_SUPPORTED_PYTHON := -c 'import pip, sys; sys.exit(not (3, 11) <= sys.version_info[:2] <= (3, 14))'
+IS_SUPPORTED_PYTHON := -c 'import pip, sys; sys.exit(sys.version_info[:2] != (3, 15))'
 VENV := .venv
 BIN := $(VENV)/bin
 PIP := $(BIN)/pip --disable-pip-version-check --quiet
@@ -41,8 +41,8 @@ docs: $(VENV)/.installed-test ## build the manual as build/manual/index.html, an
 screenshots: $(VENV)/.installed-test ## retake the pictures in the guides, the manual and the README (needs chromium, chromium-l10n, fonts-noto-core and npm)
 	@CHROMIUM=$(or $(CHROMIUM),$(shell command -v chromium)) $(BIN)/python -m tests.browser.pictures
 
-bundle: $(VENV)/.installed-test ## build one file that installs Reglament on a machine without a network (PYTHON_VERSION=3.12)
-	@$(BIN)/python -m deploy.bundle.build $(if $(filter command line,$(origin PYTHON_VERSION)),--python-version=$(PYTHON_VERSION))
+bundle: $(VENV)/.installed-test ## build one file that installs Reglament on a machine without a network
+	@$(BIN)/python -m deploy.bundle.build
 
 lint: $(VENV)/.installed-test ## check style and formatting with ruff
 	@$(BIN)/ruff check .
@@ -108,8 +108,8 @@ bench: $(VENV)/.installed-test ## run the benchmarks and write tests/benchmarks/
 	@$(BIN)/python -m tests.benchmarks $(ONLY:%=--only=%) $(BESIDE:%=--beside=%) $(if $(QUICK),--quick)
 
 lock: ## update the lock files from pyproject.toml (needs uv)
-	uv pip compile pyproject.toml --extra checkout --python-version 3.11 --generate-hashes --no-header --no-annotate --universal -q -o requirements.lock
-	uv pip compile pyproject.toml --extra checkout --extra test --python-version 3.11 --generate-hashes --no-header --no-annotate --universal -q -o requirements-test.lock
+	uv pip compile pyproject.toml --extra checkout --python-version 3.15 --generate-hashes --no-header --no-annotate --universal -q -o requirements.lock
+	uv pip compile pyproject.toml --extra checkout --extra test --python-version 3.15 --generate-hashes --no-header --no-annotate --universal -q -o requirements-test.lock
 
 audit: ## look up the locked Python packages in PyPI's database of vulnerabilities (needs uv and internet access)
 	uv tool run pip-audit==2.10.1 --strict --disable-pip --require-hashes -r requirements.lock $(ARGS)

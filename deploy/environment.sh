@@ -1,5 +1,5 @@
 #!/bin/sh
-# Create a virtual environment with Python 3.11 to 3.14.
+# Create a virtual environment with Python 3.15.
 #
 #   environment.sh FOLDER [PYTHON]   create the environment in FOLDER
 #   environment.sh --find [PYTHON]   only print the interpreter that would be used
@@ -10,7 +10,7 @@
 # Free-threaded builds are not suitable: several dependencies have no wheels for them.
 check_suitable='
 import ensurepip, sys, sysconfig, venv
-if not (3, 11) <= sys.version_info[:2] <= (3, 14) or sysconfig.get_config_var("Py_GIL_DISABLED"): sys.exit(1)
+if sys.version_info[:2] != (3, 15) or sysconfig.get_config_var("Py_GIL_DISABLED"): sys.exit(1)
 '
 # Debian and Ubuntu optimise their Python in /usr, but its recorded options do not say so.
 check_optimised='
@@ -21,7 +21,7 @@ find_python_that_passes() {
     set -f
     IFS=:
     for folder in $PATH; do
-        for name in python3 python3.11 python3.12 python3.13 python3.14; do
+        for name in python3 python3.15; do
             [ -x "$folder/$name" ] && "$folder/$name" -c "$1" 2>/dev/null && echo "$folder/$name" && return
         done
     done
@@ -30,11 +30,11 @@ find_python_that_passes() {
 
 python=${2:-$(find_python_that_passes "$check_suitable$check_optimised" || find_python_that_passes "$check_suitable")}
 if ! "$python" -c "$check_suitable" 2>/dev/null; then
-    echo "Reglament needs Python 3.11 to 3.14 with the venv module." >&2
+    echo "Reglament needs Python 3.15 with the venv module." >&2
     if [ -n "$2" ]; then
         echo "PYTHON=$2 is missing, has another version, or lacks that module." >&2
     else
-        echo "On Debian 12 or Ubuntu 24.04 and later, run: sudo apt-get update && sudo apt-get install python3-venv" >&2
+        echo "If your system has no package for it, install it with uv (uv python install 3.15), pyenv or conda." >&2
     fi
     echo "To use a specific interpreter, run: make PYTHON=/path/to/python3 ..." >&2
     exit 1

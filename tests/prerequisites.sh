@@ -33,7 +33,6 @@ has_chromium() { # the same names as in tests/browser/chromium.py
 is_ubuntu() { grep -Eqs '^ID(_LIKE)?=.*ubuntu' "${OS_RELEASE:-/etc/os-release}"; }
 
 print_missing_packages() {
-    has_python || echo python3-venv
     has_java_17 || echo default-jre-headless
     has mvn || echo maven
     has git || echo git
@@ -53,10 +52,8 @@ print_missing_packages() {
     fi
 }
 
-# No package can repair an interpreter that the user chose.
-if [ -n "$python" ] && ! has_python; then
-    exec "$find_python" --find "$python"
-fi
+# Those systems have no package for the Python that Reglament needs.
+has_python || exec "$find_python" --find "$python"
 
 missing=$(echo $(print_missing_packages))
 [ -n "$missing" ] || exit 0
@@ -69,7 +66,7 @@ elif [ "$(id -u)" = 0 ]; then
 elif sudo -n true 2>/dev/null; then
     sudo="sudo -n"
 else
-    echo "The system tests need Python 3.11 to 3.14, Java 17 or later and some other system packages." >&2
+    echo "The system tests need Java 17 or later and some other system packages." >&2
     echo "On Debian 12 or Ubuntu 24.04 and later, run this command, then try again:" >&2
     echo "  sudo apt-get update && sudo apt-get install --yes --no-install-recommends $missing" >&2
     exit 1
@@ -81,7 +78,7 @@ $sudo env DEBIAN_FRONTEND=noninteractive apt-get -qq install --yes --no-install-
 
 missing=$(echo $(print_missing_packages))
 if [ -n "$missing" ]; then
-    echo "These packages failed to install or are too old (the tests need Python 3.11 to 3.14 and Java 17 or later):" >&2
+    echo "These packages failed to install or are too old (the tests need Java 17 or later):" >&2
     echo "  sudo apt-get update && sudo apt-get install --yes --no-install-recommends $missing" >&2
     exit 1
 fi

@@ -1,16 +1,11 @@
 """Pytest plugin that orders the tests, and sends those that share something costly to one worker."""
 
-import json
 import os
 from collections import defaultdict
-from collections.abc import Generator, Sequence
+from collections.abc import Generator
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
 import pytest
-from xdist.remote import Producer
-from xdist.scheduler import LoadScopeScheduling
-from xdist.workermanage import WorkerController
 
 MAX_WORKERS = 8
 """Each worker imports all tests and runs its own PostgreSQL."""
@@ -60,13 +55,12 @@ def pytest_xdist_auto_num_workers() -> int:
 
 @pytest.hookimpl(wrapper=True, tryfirst=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Generator[None, None, None]:
-    """Order the tests that all other plugins have left."""
+    """Order and group the tests that all other plugins have left."""
     yield
-    worker = getattr(config, "workerinput", {})
     items[:] = order_by_group(items)
-    if groups_file := worker.get("groups_file"):
-        groups = {item.nodeid: name_worker_group(item, worker["workercount"]) for item in items}
-        Path(groups_file).write_text(json.dumps(groups))
+    if worker := getattr(config, "workerinput", None):
+        for item in items:
+            item.add_marker(pytest.mark.xdist_group(name_worker_group(item, worker["workercount"])))
 
 
 def order_by_group(items: list[pytest.Item]) -> list[pytest.Item]:
@@ -119,31 +113,3 @@ def _name_group(item: pytest.Item) -> str:
 
 def _uses_parents_installation(item: pytest.Item) -> bool:
     return item.getparent(pytest.Dir).nodeid in FOLDERS_THAT_SHARE and not item.get_closest_marker("own_installation")
-
-
-class GroupScheduling(LoadScopeScheduling):  # type: ignore[misc]
-    """Sends each group of tests to one worker.
-
-    The scheduler sees only test ids, so each worker writes the groups to a file when it has collected the tests.
-    xdist's own `loadgroup` mode has no effect with this version of pytest.
-    """
-
-    def add_node_collection(self, node: WorkerController, collection: Sequence[str]) -> None:
-        file = Path(node.workerinput["groups_file"])
-        self._groups: dict[str, str] = json.loads(file.read_text()) if file.exists() else {}
-        super().add_node_collection(node, collection)
-
-    def _split_scope(self, nodeid: str) -> str:
-        return self._groups.get(nodeid, nodeid)
-
-
-@pytest.hookimpl(optionalhook=True)
-def pytest_configure_node(node: WorkerController) -> None:
-    folder = TemporaryDirectory(prefix="reglament-test-groups-")
-    node.config.add_cleanup(folder.cleanup)
-    node.workerinput["groups_file"] = str(Path(folder.name) / "groups.json")
-
-
-@pytest.hookimpl(optionalhook=True)
-def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> GroupScheduling:
-    return GroupScheduling(config, log)

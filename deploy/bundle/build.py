@@ -24,7 +24,6 @@ from shared.progress import show_progress, track_progress
 
 REPOSITORY_ROOT = Path(__file__).parents[2]
 INSTALL_SCRIPT_PATH = Path(__file__).with_name("install.sh")
-PYTHON_VERSIONS = ("3.11", "3.12", "3.13", "3.14")
 GLIBC_TAG_PATTERN = re.compile(r"manylinux_2_(\d+)_")
 OLDEST_GLIBC_MINOR_VERSION = 17
 """The glibc version (2.17) assumed for wheels whose platform tag has an older form, such as manylinux2014."""
@@ -34,8 +33,8 @@ class BundleBuildFailed(Exception):
     """A step of building the installer failed. The message includes the error output of the program that failed."""
 
 
-def build_offline_installer(folder: Path, python_version: str) -> Path:
-    """Build the offline installer for this machine's platform in `folder`, and return its path.
+def build_offline_installer(folder: Path) -> Path:
+    """Build the offline installer for this machine's platform and Python in `folder`, and return its path.
 
     Raises BundleBuildFailed or KafkaUnavailable.
     """
@@ -45,8 +44,9 @@ def build_offline_installer(folder: Path, python_version: str) -> Path:
         content = Path(temporary)
         shutil.copytree(fetch_jars(), content / "kafka", ignore=_list_non_jar_files)
         _collect_manual(content)
-        _collect_wheels(content, version, python_version)
-        return pack_installer_file(content, folder, f"{version}-{datetime.now(UTC):%Y%m%d.%H%M%S}", python_version)
+        _collect_wheels(content, version)
+        release = f"{version}-{datetime.now(UTC):%Y%m%d.%H%M%S}"
+        return pack_installer_file(content, folder, release, sysconfig.get_python_version())
 
 
 def pack_installer_file(content: Path, folder: Path, release: str, python_version: str) -> Path:
@@ -91,13 +91,13 @@ def _collect_manual(content: Path) -> None:
         _run_python_module(["mkdocs", "build", "--site-dir", str(content / "manual")], "The manual could not be built.")
 
 
-def _collect_wheels(content: Path, version: str, python_version: str) -> None:
+def _collect_wheels(content: Path, version: str) -> None:
     """Download the locked wheels, build Reglament's own, and write a lock file that lists them all."""
     wheels, lock = content / "wheels", REPOSITORY_ROOT / "requirements.lock"
     download = ["pip", "download", "--quiet", "--disable-pip-version-check", "--no-deps", "--only-binary=:all:"]
-    download += ["--python-version", python_version, "--require-hashes", "-r", str(lock), "--dest", str(wheels)]
-    with track_progress(f"Downloading the wheels for Python {python_version}"):
-        _run_python_module(download, f"The locked wheels for Python {python_version} could not be downloaded.")
+    download += ["--require-hashes", "-r", str(lock), "--dest", str(wheels)]
+    with track_progress("Downloading the wheels"):
+        _run_python_module(download, "The locked wheels could not be downloaded.")
     _run_python_module(
         ["hatchling", "build", "-t", "wheel", "-d", str(wheels)], "Reglament's wheel could not be built."
     )
@@ -132,12 +132,11 @@ def _compute_sha256(path: Path) -> str:
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="make bundle", description="Build the file that installs Reglament offline.")
-    parser.add_argument("--python-version", choices=PYTHON_VERSIONS, default=sysconfig.get_python_version())
     parser.add_argument("--folder", type=Path, default=REPOSITORY_ROOT / "build")
     arguments = parser.parse_args()
     try:
         with show_progress(), track_progress("Building the bundle", is_logged=True):
-            bundle = build_offline_installer(arguments.folder, arguments.python_version)
+            bundle = build_offline_installer(arguments.folder)
         sys.stdout.write(f"{bundle}\n")
     except (BundleBuildFailed, KafkaUnavailable, OSError) as error:
         sys.exit(str(error))

@@ -44,10 +44,9 @@ find_python() {
     found=$("$python" -I -c 'import sys; print("%d.%d%s" % (*sys.version_info[:2], sys.abiflags))' 2>/dev/null) ||
         fail "This bundle needs Python $needed_python, but $python does not run. Install it, or set PYTHON to its path."
     [ "$found" = "$needed_python" ] ||
-        fail "This bundle needs Python $needed_python, but $python is $found. Set PYTHON to the path of Python" \
-            "$needed_python, or build another bundle: make bundle PYTHON_VERSION=$found"
+        fail "This bundle needs Python $needed_python, but $python is $found. Set PYTHON to the path of Python $needed_python."
     "$python" -I -c 'import ensurepip, venv' 2>/dev/null ||
-        fail "$python lacks the module venv. Install it (Debian: python3-venv), or set PYTHON to another interpreter."
+        fail "$python lacks the module venv. Install it (Debian: python$needed_python-venv), or set PYTHON to another interpreter."
 }
 
 lock_folder() {

@@ -1,5 +1,5 @@
 # One image for all Reglament processes. Nothing in it runs as root, and nothing is installed at run time.
-FROM python:3.11-slim
+FROM python:3.15-slim
 RUN groupadd --gid 1000 reglament && useradd --create-home --uid 1000 --gid 1000 reglament \
     && install --directory --owner=reglament /var/lib/reglament
 WORKDIR /opt/reglament

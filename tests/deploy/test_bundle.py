@@ -131,7 +131,7 @@ def test_bundle_holds_all_that_a_closed_network_needs(tmp_path: Path, monkeypatc
         (jars / name).touch()
     monkeypatch.setattr(build, "fetch_jars", lambda: jars)
     monkeypatch.setattr(build, "_run_python_module", imitate_build_tool)
-    files = read_bundle_files(build_offline_installer(tmp_path / "built", PYTHON_VERSION))
+    files = read_bundle_files(build_offline_installer(tmp_path / "built"))
     assert "docs/glossary.md" in files
     assert {name for name in files if not name.startswith("docs/")} == {
         "CHANGELOG.md",
@@ -189,7 +189,7 @@ def open_closed_machine(folder: Path) -> Iterator[ClosedMachine]:
 def test_bundle_upgrades_and_runs_cases_without_a_network(tmp_path: Path) -> None:
     with open_closed_machine(tmp_path) as machine:
         assert [link["ifname"] for link in json.loads(machine.run("ip", "-json", "link", "show", "up"))] == ["lo"]
-        bundle = build_offline_installer(tmp_path / "built", PYTHON_VERSION)
+        bundle = build_offline_installer(tmp_path / "built")
         assert "://" not in read_bundle_files(bundle, "requirements.lock")["requirements.lock"].decode()
         mark_as_installed(tmp_path / "opt", "0.0.1-1")
         assert "It replaces 0.0.1-1" in machine.run("sh", bundle, tmp_path / "opt")

@@ -27,7 +27,7 @@ BUILDS = {
 def install_fake_python(folder: Path, name: str, text: str) -> str:
     """Write a fake Python into its own folder, and return that folder for PATH."""
     (folder / name).mkdir()
-    program = folder / name / ("python3" if name == "debian" else "python3.11")
+    program = folder / name / ("python3" if name == "debian" else "python3.15")
     program.write_text(text)
     program.chmod(0o755)
     return str(program.parent)
@@ -59,18 +59,18 @@ def test_optimised_python_is_preferred_to_an_earlier_one(tmp_path: Path, builds:
 
 def test_broken_python_leaves_no_environment_behind(tmp_path: Path) -> None:
     broken_python = install_fake_python(tmp_path, "cant", "#!/bin/sh\nexit 1\n")
-    result = run_environment_script(tmp_path, named=f"{broken_python}/python3.11")
+    result = run_environment_script(tmp_path, named=f"{broken_python}/python3.15")
     assert (result.returncode, "PYTHON=" in result.stderr) == (1, True)
     assert not (tmp_path / "environment").exists()
 
 
 def test_missing_python_is_reported(tmp_path: Path) -> None:
     result = run_environment_script(tmp_path)
-    assert (result.returncode, "needs Python 3.11 to 3.14" in result.stderr) == (1, True)
+    assert (result.returncode, "needs Python 3.15" in result.stderr) == (1, True)
 
 
-@pytest.mark.parametrize(("minor", "suitable"), [(10, False), (11, True), (12, True), (14, True), (15, False)])
-def test_finds_python_3_11_to_3_14_on_the_path(tmp_path: Path, minor: int, suitable: bool) -> None:
+@pytest.mark.parametrize(("minor", "suitable"), [(14, False), (15, True), (16, False)])
+def test_finds_only_python_3_15_on_the_path(tmp_path: Path, minor: int, suitable: bool) -> None:
     """The interpreter is the real one, made to report another version."""
     pretend = f"import ensurepip, sys, venv; sys.version_info = (3, {minor}, 0)"
     program = tmp_path / (f"python3.{minor}" if suitable else "python3")

@@ -1,4 +1,4 @@
-"""Every TLS client trusts an office's home-made certificate authority, which Python 3.13 rejects by default."""
+"""Every TLS client trusts an office's home-made certificate authority, which Python rejects by default."""
 
 import socket
 import socketserver
@@ -63,19 +63,6 @@ def trusted(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.
         monkeypatch.delenv(variable, raising=False)
     monkeypatch.setenv("no_proxy", HOST)
     return request.param
-
-
-@pytest.fixture(autouse=True)
-def strict_by_default(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Give older Python versions the default of 3.13, so that these tests notice a regression there too."""
-    create_default_context = ssl.create_default_context
-
-    def create_strict_context(**options: Any) -> ssl.SSLContext:
-        context = create_default_context(**options)
-        context.verify_flags |= ssl.VERIFY_X509_STRICT
-        return context
-
-    monkeypatch.setattr(ssl, "create_default_context", create_strict_context)
 
 
 def can_connect(context: ssl.SSLContext | None, server: TlsServer) -> bool:

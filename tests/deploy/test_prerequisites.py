@@ -9,17 +9,16 @@ import pytest
 SCRIPT = Path(__file__).parents[1] / "prerequisites.sh"
 REAL_TOOLS = ("sed", "grep", "env", "cp")
 INSTALLED_PROGRAMS = {
-    "python3": "",
     "java": "echo 'openjdk version \"21.0.4\" 2024-07-16' >&2",
     "locale": "echo UTF-8",
     **dict.fromkeys(("mvn", "git", "ps", "ip", "nft", "chromium-headless-shell"), ""),
 }
-ALL_PACKAGES = "python3-venv default-jre-headless maven git procps iproute2 nftables locales chromium-headless-shell"
+ALL_PACKAGES = "default-jre-headless maven git procps iproute2 nftables locales chromium-headless-shell"
 INSTALL = "install --yes --no-install-recommends"
 
 
 class FakeMachine:
-    """A fresh Debian machine without sudo rights. Its `apt-get` logs each call and installs INSTALLED_PROGRAMS."""
+    """A Debian machine with only Python, and no sudo rights. Its `apt-get` logs each call and installs INSTALLED_PROGRAMS."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -29,6 +28,7 @@ class FakeMachine:
             (folder / "bin" / tool).symlink_to(shutil.which(tool) or "")
         for name, script in INSTALLED_PROGRAMS.items():
             self.add_program(name, script, "packages")
+        self.add_program("python3", "")
         self.add_program("id", "echo 1000")
         self.add_program("sudo", "exit 1")
         self.add_program("apt-get", 'echo "$*" >> apt.log; [ "$2" = update ] || cp packages/* bin')
@@ -98,12 +98,13 @@ def test_old_java_counts_as_missing(machine: FakeMachine) -> None:
     assert machine.check().stderr.endswith(f"{INSTALL} default-jre-headless\n")
 
 
-def test_a_missing_chosen_interpreter_is_named_and_nothing_is_installed(machine: FakeMachine) -> None:
-    machine.install_all_except()
+@pytest.mark.parametrize(("python", "advice"), [("/no such/python3", "PYTHON=/no such/python3 is missing"), ("", "uv")])
+def test_missing_python_is_named_and_nothing_is_installed(machine: FakeMachine, python: str, advice: str) -> None:
+    machine.add_program("python3", "exit 1")
     machine.add_program("id", "echo 0")
-    result = machine.check(python="/no such/python3")
+    result = machine.check(python=python)
     assert (result.returncode, machine.apt_calls()) == (1, [])
-    assert "PYTHON=/no such/python3 is missing" in result.stderr
+    assert advice in result.stderr
 
 
 def test_chromium_variable_replaces_the_package(machine: FakeMachine) -> None:

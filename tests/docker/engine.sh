@@ -75,7 +75,8 @@ run_beside_daemon() {
         sleep 1
     done
     {
-        import_stand_in python "$(sed -n 's/^FROM //p' deploy/image/Dockerfile)"
+        import_stand_in python-3.15 "$(sed -n 's/^FROM //p' deploy/image/Dockerfile)"
+        import_stand_in python-3.11 python:3.11-slim # The previous release's, for the upgrade.
         import_stand_in postgres "$(image_of postgres)" 'ENTRYPOINT ["/start"]' 'VOLUME /var/lib/postgresql' \
             'ENV PGDATA=/var/lib/postgresql/18/docker'
         import_stand_in kafka "$(image_of kafka)" 'CMD ["/start"]' 'USER appuser' \

@@ -40,15 +40,18 @@ fetch_base() { # Its own mount namespace keeps a failed run from leaving /proc m
     rm "$images"/base/var/cache/apt/archives/*.deb
 }
 
-fetch_python() {
-    local root=$images/python
-    from_conda "$root/opt/tools" python=3.11 pip
-    git show $earlier_release:requirements.lock >"$folder/downloads/earlier.lock"
-    for lock in requirements.lock "$folder/downloads/earlier.lock"; do
-        "$root/opt/tools/bin/python" -m pip download --quiet --require-hashes --no-deps -r "$lock" --dest "$root/wheels"
-    done
+add_python() { # VERSION LOCK
+    local root=$images/python-$1
+    from_conda "$root/opt/tools" python="$1" pip
+    "$root/opt/tools/bin/python" -m pip download --quiet --require-hashes --no-deps -r "$2" --dest "$root/wheels"
     mkdir "$root/etc"
     printf '%s\n' [global] no-index=true find-links=/wheels disable-pip-version-check=true >"$root/etc/pip.conf"
+}
+
+fetch_python() {
+    add_python 3.15 requirements.lock
+    git show $earlier_release:requirements.lock >"$folder/downloads/earlier.lock"
+    add_python 3.11 "$folder/downloads/earlier.lock"
 }
 
 fetch_postgres() {

@@ -35,7 +35,6 @@ class FoldedBackup(NamedTuple):
 async def restore_release(release: Path, folder: Path) -> Path:
     """Return the restored home, which is inside `folder`."""
     with tarfile.open(release / "backup.tar") as packed:
-        packed.extraction_filter = getattr(tarfile, "data_filter", None)  # added in 3.11.4, expected from 3.12
         packed.extractall(folder / "backup")
     key_file = release / "backup.key"
     await restore_full_backup(folder / "home", folder / "backup", key_file if key_file.exists() else None)

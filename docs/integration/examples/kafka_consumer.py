@@ -54,7 +54,7 @@ async def open_database(context: ContextRepo) -> AsyncIterator[None]:
 
 
 tls = ssl.create_default_context(cafile=os.environ.get("KAFKA_CA"))
-tls.verify_flags &= ~ssl.VERIFY_X509_STRICT  # From Python 3.13 on, it rejects most authorities that offices make.
+tls.verify_flags &= ~ssl.VERIFY_X509_STRICT  # It rejects most authorities that offices make.
 broker = KafkaBroker(
     os.environ["KAFKA_BOOTSTRAP"].split(","),
     security=SASLScram512(USER, os.environ["KAFKA_PASSWORD"], ssl_context=tls),

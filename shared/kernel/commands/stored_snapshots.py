@@ -14,13 +14,12 @@ from datetime import datetime
 from functools import cache, cached_property
 from importlib.util import find_spec
 from pathlib import Path
-from typing import Any, NamedTuple, get_args
+from typing import Any, NamedTuple, TypedDict, get_args
 from uuid import UUID
 
 from asyncpg import PostgresError
 from pydantic import GetCoreSchemaHandler, TypeAdapter
 from pydantic_core import CoreSchema, core_schema
-from typing_extensions import TypedDict
 
 from shared.kernel.commands.aggregate import Aggregate
 from shared.kernel.commands.snapshot import AggregateSnapshot

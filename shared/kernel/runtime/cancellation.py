@@ -25,8 +25,8 @@ def raise_if_cancelled() -> None:
 async def cancel_and_wait(*tasks: "asyncio.Future[Any]") -> list[Any]:
     """Cancel the tasks, wait for them to end, and return their results or errors.
 
-    On Python 3.11, `wait_for` inside a library can swallow a cancellation. A task that is still running is therefore
-    cancelled again, after a delay that lets its cleanup finish.
+    A library can swallow a cancellation. A task that is still running is therefore cancelled again, after a delay that
+    lets its cleanup finish.
     """
     pending = set(tasks)
     while pending:

@@ -89,7 +89,7 @@ async def _listen_and_notify(connection: DbConnection, store: EventStore, on_not
 async def wait_for_wakeup(wakeup: asyncio.Event, timeout_seconds: float) -> bool:
     """Wait until `wakeup` is set or the timeout expires. Return True if it was set."""
     try:
-        async with asyncio.timeout(timeout_seconds):  # wait_for may lose a cancellation (Python 3.11)
+        async with asyncio.timeout(timeout_seconds):
             return await wakeup.wait()
     except TimeoutError:
         return False
