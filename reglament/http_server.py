@@ -69,7 +69,7 @@ def bind_socket(host: str, port: int) -> socket.socket:
         listener.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0)
     try:
         listener.bind((address, port, *ipv6_fields))
-    except (OSError, OverflowError):
+    except OSError, OverflowError:
         listener.close()
         raise
     return listener
@@ -90,7 +90,7 @@ def _unmap_ipv4_addresses(app: ASGIApp) -> ASGIApp:
 @asynccontextmanager
 async def serve_app(
     app: object, listener: socket.socket, tls: ssl.SSLContext | None = None
-) -> AsyncIterator["asyncio.Future[None]"]:
+) -> AsyncIterator[asyncio.Future[None]]:
     """Serve the app, with security headers, inside the `async with` block.
 
     The yielded future completes on Ctrl-C or SIGTERM.

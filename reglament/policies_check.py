@@ -37,7 +37,7 @@ async def check_policies_and_benefit_amounts(cluster: PostgresCluster) -> list[S
             edition_rows = await connection.fetch(SELECT_EDITION_EVENTS_SQL)
             policy_rows = await connection.fetch(SELECT_POLICY_EVENTS_SQL, SUBJECT_ID_OF_POLICY_EVENTS)
             busy = {row[0] for row in await connection.fetch(SELECT_PROVIDERS_WITH_CASES_SQL)}
-    except (OSError, asyncpg.PostgresError, asyncpg.InterfaceError):
+    except OSError, asyncpg.PostgresError, asyncpg.InterfaceError:
         return []
     try:
         editions = [

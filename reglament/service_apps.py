@@ -45,7 +45,7 @@ def import_service(name: str) -> ModuleType:
     return import_module(f"services.{name}.main")
 
 
-def load_demo(clock: Clock, secret: bytes) -> "DemoAttachment | None":
+def load_demo(clock: Clock, secret: bytes) -> DemoAttachment | None:
     """Return what a demo adds to a process. A real installation gets None, and never imports the demo's code."""
     if not isinstance(clock, DemonstrationClock):
         return None

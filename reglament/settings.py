@@ -7,7 +7,6 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
-from typing import TypeVar
 from urllib.parse import quote, urlencode
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
@@ -19,7 +18,6 @@ from shared.environment import ConfigurationError, is_http_url, load_settings, r
 from shared.identity.tokens import load_private_key, load_public_key
 from shared.transport.cluster import KafkaCluster
 
-KeyT = TypeVar("KeyT")
 LISTEN_PATTERN = r"([^:\[\]]+|\[[^\[\]]+\]):[0-9]{1,5}"
 BROKER_ADDRESS_PATTERN = re.compile(r"[^,:]*(:[0-9]+)?|\[[^,\]]*\](:[0-9]+)?|[^,:]*:[^,:]*:[^,]*")
 """A host name, IPv4 address or IPv6 address, with an optional port."""
@@ -70,7 +68,7 @@ class Settings(BaseModel):
         return value
 
     @classmethod
-    def from_environment(cls, environment: Mapping[str, str] = os.environ) -> "Settings":
+    def from_environment(cls, environment: Mapping[str, str] = os.environ) -> Settings:
         """Read the settings from environment variables. Raises ConfigurationError if a value is invalid."""
         return load_settings(cls, environment)
 
@@ -117,7 +115,7 @@ class Settings(BaseModel):
             raise ConfigurationError(f"the secret {name} isn't in {self.secrets} (SECRETS)")
         return secret
 
-    def load_key(self, name: str, parse: Callable[[str], KeyT]) -> KeyT:
+    def load_key[KeyT](self, name: str, parse: Callable[[str], KeyT]) -> KeyT:
         """Parse the key in a secret file. Raises ConfigurationError if the file is missing, empty or damaged."""
         if text := self.require_secret(name):
             with suppress(ValueError):

@@ -2,13 +2,9 @@
 
 from collections.abc import Mapping
 from pathlib import Path
-from typing import TypeVar
 from urllib.parse import urlsplit
 
 from pydantic import BaseModel, ValidationError
-
-SettingsT = TypeVar("SettingsT", bound=BaseModel)
-
 
 HINT_BY_ERROR_TYPE = {
     "int_parsing": "write a whole number",
@@ -23,7 +19,7 @@ class ConfigurationError(Exception):
     """An environment variable or a secret is missing or invalid. The message names it."""
 
 
-def load_settings(
+def load_settings[SettingsT: BaseModel](
     model: type[SettingsT], environment: Mapping[str, str], prefix: str = "", **extra_values: str
 ) -> SettingsT:
     """Build the model from environment variables named as the prefix plus each field name in upper case.

@@ -36,7 +36,7 @@ class HttpConnection(asyncio.Protocol):
         self._is_closed = self._is_writing_paused = self._is_request_sent = False
 
     @classmethod
-    async def open(cls, origin: httpcore.Origin, tls: SSLContext, timeout_seconds: float | None) -> "HttpConnection":
+    async def open(cls, origin: httpcore.Origin, tls: SSLContext, timeout_seconds: float | None) -> HttpConnection:
         try:
             async with asyncio.timeout(timeout_seconds):
                 _, connection = await asyncio.get_running_loop().create_connection(
@@ -158,7 +158,7 @@ class _Response:
         self.buffered_bytes += len(data)
         try:
             self._parser.feed_data(data)
-        except (httptools.HttpParserError, httptools.HttpParserUpgrade):
+        except httptools.HttpParserError, httptools.HttpParserUpgrade:
             return False
         if self.is_complete:
             self._parser = None  # It refers back to this object, which would then wait for the garbage collector.

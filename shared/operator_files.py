@@ -4,7 +4,7 @@ import os
 import re
 from functools import partial
 from pathlib import Path
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 import yaml
 from pydantic import TypeAdapter, ValidationError
@@ -14,7 +14,6 @@ from shared.texts.sentences import translate_message
 from shared.texts.strict_yaml import YamlKeyPath
 from shared.validation_messages import ErrorDescriber, describe_validation_errors
 
-ContentT = TypeVar("ContentT")
 _UNUSUAL_SPACE_IN_YAML_PATTERN = re.compile(r"^ *(-|(- )?[\w-]+:)?[\u00a0\u2000-\u200b\u202f]", re.MULTILINE)
 """Matches a no-break or other unusual space in an indent or after a key, which YAML would read as text."""
 
@@ -40,7 +39,7 @@ class InvalidRegulation(Exception):
         super().__init__("; ".join(map(str, self.errors)))
 
 
-def load_operator_yaml_file(
+def load_operator_yaml_file[ContentT](
     path: Path, content_type: type[ContentT], describe: ErrorDescriber | None = None
 ) -> ContentT:
     """Read a YAML file and validate it as `content_type`. Raise InvalidRegulation."""
@@ -75,7 +74,7 @@ def _find_environment_variable_with_path(path: Path) -> str:
     return next(settings, "")
 
 
-def parse_operator_yaml(
+def parse_operator_yaml[ContentT](
     path: Path, text: str, content_type: type[ContentT], describe: ErrorDescriber | None
 ) -> ContentT:
     """Parse the text of a YAML file and validate it as `content_type`. Raise InvalidRegulation."""

@@ -1,7 +1,7 @@
 """Cursor pagination. An opaque cursor holds the sort key after which the next page starts."""
 
 from base64 import urlsafe_b64decode, urlsafe_b64encode
-from typing import Annotated, Generic, TypeVar
+from typing import Annotated
 
 from fastapi import Query
 from pydantic import BaseModel, Field, TypeAdapter
@@ -9,13 +9,11 @@ from pydantic_core import to_json
 
 from shared.refusal import InvalidPaginationCursor
 
-ItemT = TypeVar("ItemT")
-
 PageSize = Annotated[int, Query(ge=1, le=200, description="The maximum number of items")]
 Cursor = Annotated[str | None, Query(max_length=1000, description="`next` from the previous page; omit for page one")]
 
 
-class Page(BaseModel, Generic[ItemT]):
+class Page[ItemT](BaseModel):
     """One page of a list. `next` is the cursor of the next page, and is absent on the last page."""
 
     items: list[ItemT]
@@ -27,7 +25,7 @@ def encode_cursor(*sort_key: object) -> str:
     return urlsafe_b64encode(to_json(sort_key)).decode().rstrip("=")
 
 
-def decode_cursor(text: str, key_type: type[ItemT]) -> ItemT:
+def decode_cursor[ItemT](text: str, key_type: type[ItemT]) -> ItemT:
     """Decode a cursor into a sort key of a tuple type such as `tuple[datetime, UUID]`.
 
     Raises InvalidPaginationCursor if it is invalid.

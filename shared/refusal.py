@@ -43,7 +43,7 @@ class Refused(Exception):
     """The fields that violate a JSON Schema, as (pointer, keyword, allowed value)."""
     field_faults: Collection[tuple[str, str, Mapping[str, object]]] = ()
     """The invalid fields, as (pointer, error type in `shared/texts/fields.yaml`, the message's parameters)."""
-    other_refusals: Collection["Refused"] = ()
+    other_refusals: Collection[Refused] = ()
     """Further refusals of the same request, which are reported in the same response."""
     text_to_sign: str | None = None
     """The text that the user must sign digitally, if the request was refused for a missing signature."""

@@ -24,7 +24,7 @@ class UploadMemory:
 
     max_bytes: int = MAX_UPLOAD_BYTES_IN_MEMORY
     held_bytes: int = 0
-    exceeding: "_Upload | None" = None
+    exceeding: _Upload | None = None
     released: asyncio.Event = field(default_factory=asyncio.Event)
 
     @contextmanager

@@ -3,10 +3,9 @@
 import asyncio
 import gc
 import os
-import signal
 import socket
 from collections.abc import AsyncIterator, Callable, Generator, Iterator
-from functools import cache, partial
+from functools import cache
 from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any
@@ -85,15 +84,6 @@ def pytest_collection_finish() -> None:
     """Run the same after-import step as the product's processes."""
     tune_interpreter_after_startup()
     gc.set_threshold(GC_THRESHOLD_OBJECTS)
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_protocol() -> None:
-    """Wrap the default handler of Ctrl-C before each test, because a command that an earlier one ran may have restored it.
-
-    With the default handler, asyncio installs its own, and Python 3.11 then builds the repr of every async fixture's value.
-    """
-    signal.signal(signal.SIGINT, partial(signal.default_int_handler))
 
 
 @pytest.fixture(scope="session")

@@ -74,7 +74,7 @@ def _is_file_of_other_suite(path: Path, config: pytest.Config) -> bool:
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Generator[None, None, None]:
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Generator[None]:
     """Derive markers before `-m` is applied. Afterwards, drop the other suite's tests and the exhaustive ones."""
     for item in items:
         uses_server_fixture = SERVER_FIXTURES.intersection(getattr(item, "fixturenames", ()))

@@ -5,7 +5,6 @@ lacks.
 from collections.abc import Iterable, Iterator
 from concurrent.futures import Future
 from contextlib import contextmanager
-from typing import TypeVar
 
 from aiokafka.errors import (
     ClusterAuthorizationFailedError,
@@ -18,7 +17,6 @@ from confluent_kafka.admin import AdminClient
 from shared.telemetry.log import log
 from shared.transport.cluster import KafkaCluster
 
-ResultT = TypeVar("ResultT")
 PROPAGATION_TIMEOUT_SECONDS = 10.0
 """How long to wait for a change to reach every broker."""
 _AUTHORIZATION_ERROR_CODES = (
@@ -41,7 +39,7 @@ def create_admin_client(cluster: KafkaCluster) -> AdminClient:
     return AdminClient(options)
 
 
-def wait_for_results(futures: Iterable[Future[ResultT]]) -> list[ResultT]:
+def wait_for_results[ResultT](futures: Iterable[Future[ResultT]]) -> list[ResultT]:
     """Wait for all futures and return their results. Raises KafkaException."""
     return [future.result() for future in futures]
 
@@ -54,7 +52,7 @@ def skip_if_not_permitted(task_name: str) -> Iterator[None]:
     """
     try:
         yield
-    except (ClusterAuthorizationFailedError, TopicAuthorizationFailedError, GroupAuthorizationFailedError):
+    except ClusterAuthorizationFailedError, TopicAuthorizationFailedError, GroupAuthorizationFailedError:
         log("left-to-others", what=task_name)
     except KafkaException as error:
         if error.args[0].code() not in _AUTHORIZATION_ERROR_CODES:

@@ -27,7 +27,7 @@ class ListenerAddress(NamedTuple):
         return f"[{self.host}]:{self.port}" if ":" in self.host else f"{self.host}:{self.port}"
 
     @property
-    def bind_address(self) -> "ListenerAddress":
+    def bind_address(self) -> ListenerAddress:
         """The address that the broker binds to: the same one if it is a loopback address, and otherwise all interfaces.
 
         An empty host means all interfaces. The public host itself cannot be bound, because it may be a firewall's

@@ -66,7 +66,7 @@ def load_keystore(path: Path) -> Keystore:
     try:
         chain = x509.load_pem_x509_certificates(pem)
         certified_key = chain[0].public_key()
-    except (ValueError, UnsupportedAlgorithm):
+    except ValueError, UnsupportedAlgorithm:
         raise ValueError("has no readable certificate; append the certificate and its chain to the key") from None
     if certified_key != key.public_key():
         raise ValueError("has a key that does not belong to its first certificate; put the broker's own one first")

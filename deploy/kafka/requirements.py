@@ -149,7 +149,7 @@ async def _find_missing_kafka_permissions(name: str, service: KafkaCluster) -> l
     try:
         async with open_admin_client(service) as client:
             await client.find_coordinator(service.prefix + name)
-    except (KafkaError, OSError):
+    except KafkaError, OSError:
         return [f"{service.user} cannot log in with the secret kafka-{name}, or cannot join its consumer group"]
     writes, reads = ([service.prefix + topic for topic in topics] for topics in (written_by(name), read_by(name)))
     allowed_operations = await asyncio.to_thread(

@@ -44,7 +44,7 @@ def choose_os_user_switch_function(*folders: Path) -> Callable[[], None] | None:
     try:
         with defer_signals():
             subprocess.run(["/bin/true"], preexec_fn=enter_user_namespace_as_unprivileged_user, check=True)
-    except (subprocess.SubprocessError, OSError):
+    except subprocess.SubprocessError, OSError:
         if os.geteuid() != 0:
             raise OsUserHasNoName from None
         change_folder_owner_recursively(folders, _NOBODY_OS_USER.pw_uid, _NOBODY_OS_USER.pw_gid)

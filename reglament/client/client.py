@@ -69,7 +69,7 @@ class Client:
     A read request can pass one to wait until the command's result is visible.
     """
 
-    async def log_in(self, number: str, password: str, code: str | None = None) -> "Client":
+    async def log_in(self, number: str, password: str, code: str | None = None) -> Client:
         """Log in and return a new client for that user, on the same HTTP connection.
 
         `code` is the TOTP code or a recovery code of an official who has a second factor.

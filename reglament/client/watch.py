@@ -47,7 +47,7 @@ async def watch(number: str, seen: Callable[[dict[str, Any]], None]) -> None:
         except ConnectionClosed as closed:
             if closed.rcvd and closed.rcvd.code == TOKEN_OVER and not await has_another(token):
                 raise
-        except (OSError, InvalidHandshake):  # The server is unreachable or busy: retry.
+        except OSError, InvalidHandshake:  # The server is unreachable or busy: retry.
             pass
         await asyncio.sleep(AGAIN)
 

@@ -98,13 +98,13 @@ class CertificateWithKey:
         term: tuple[datetime, datetime] = DEFAULT_CERTIFICATE_VALIDITY,
         usage: Iterable[str] = SIGNER_KEY_USAGE,
         purposes: Iterable[str] = ("email_protection",),
-    ) -> "CertificateWithKey":
+    ) -> CertificateWithKey:
         issuer_name = self.certificate.parsed_certificate.subject
         return CertificateWithKey(
             _build_certificate(subject, key, issuer_name, self.key, term, usage, purposes, ()), key
         )
 
-    def sign(self, content: bytes, at: datetime, time_stamping_service: "CertificateWithKey | None" = None) -> bytes:
+    def sign(self, content: bytes, at: datetime, time_stamping_service: CertificateWithKey | None = None) -> bytes:
         """Return a detached CMS signature, as the national signing app NCALayer does, with a time stamp if asked."""
         return self.build_signed_data(content, at, "data", time_stamping_service=time_stamping_service)
 
@@ -124,7 +124,7 @@ class CertificateWithKey:
         at: datetime,
         content_type: str,
         attach: bool = False,
-        time_stamping_service: "CertificateWithKey | None" = None,
+        time_stamping_service: CertificateWithKey | None = None,
     ) -> bytes:
         """Return CMS signed data. The signed attributes include the digest and the time."""
         attributes = cms.CMSAttributes(
@@ -146,7 +146,7 @@ class CertificateWithKey:
         return encode_der(SEQUENCE_TAG, cms.ContentType("signed_data").dump(), encode_der(CONTEXT_SPECIFIC_0_TAG, body))
 
     def _build_signer_info(
-        self, attributes: bytes, at: datetime, time_stamping_service: "CertificateWithKey | None"
+        self, attributes: bytes, at: datetime, time_stamping_service: CertificateWithKey | None
     ) -> bytes:
         signature_value, unsigned_attributes = self.key.sign(encode_der(SET_TAG, attributes)), b""
         if time_stamping_service:

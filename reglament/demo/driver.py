@@ -52,7 +52,7 @@ class ExampleCaseDriver(ScriptedCase):
     """
 
     seen: CaseStateCallback = lambda _: None
-    _rival_drivers: list["ExampleCaseDriver"] = field(default_factory=list, init=False)
+    _rival_drivers: list[ExampleCaseDriver] = field(default_factory=list, init=False)
     _refusals: list[dict[str, str]] = field(default_factory=list, init=False)
 
     def __post_init__(self) -> None:
@@ -209,7 +209,7 @@ class ExampleCaseDriver(ScriptedCase):
                 self.rivals[rival] = other.application
                 self._rival_drivers.append(other)
 
-    def _create_rival_driver(self, applicant_name: str, project_title: str) -> "ExampleCaseDriver":
+    def _create_rival_driver(self, applicant_name: str, project_title: str) -> ExampleCaseDriver:
         channel = "paper" if "paper" in self.procedure.channels else "portal"
         script = self.example_case.model_copy(update={"channel": channel, "rivals": ()})
         other = ExampleCaseDriver(self.stage, script, by_certificate=self.by_certificate, is_rival=True)

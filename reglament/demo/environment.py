@@ -60,7 +60,7 @@ class DemoEnvironment:
     def time_zone(self) -> str:
         return self.published.edition.act.zone
 
-    async def prepare_demo_data(self, day: datetime) -> "DemoEnvironment":
+    async def prepare_demo_data(self, day: datetime) -> DemoEnvironment:
         """Move the clock to `day` and create the officials, the deciding body and the budgets.
 
         Existing data is reused.
@@ -75,7 +75,7 @@ class DemoEnvironment:
         await ensure_subsistence_minimum_is_set(self.operator, edition, day)
         return self
 
-    async def prepare_for_case(self, example_case: ExampleCase) -> "DemoEnvironment":
+    async def prepare_for_case(self, example_case: ExampleCase) -> DemoEnvironment:
         """Move the demo clock to an example case's first day, and create the demo data that the case needs.
 
         For a competition, also make sure that the open call for applications has no applications yet.
@@ -131,7 +131,7 @@ class FictionalApplicant:
     people: tuple[tuple[str, str], ...] = ()
 
     @classmethod
-    def generate_applicant(cls, seed: str, published: PublishedEdition) -> "FictionalApplicant":
+    def generate_applicant(cls, seed: str, published: PublishedEdition) -> FictionalApplicant:
         rng = random.Random(seed)  # noqa: S311 - generates demo data, not secrets
         number, relative = _generate_iin(rng), _generate_iin(rng)
         people = tuple((_generate_iin(rng), name) for name in BENEFICIARY_NAMES)

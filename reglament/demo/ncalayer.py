@@ -42,7 +42,7 @@ def handle_ncalayer_message(message: Any, authority: DemoCertificateAuthority, n
         return {"success": False, "errorCode": "MODULE_NOT_FOUND"}
     try:
         return {"status": True, "body": {"result": _sign_all_payloads(message["args"], authority, now)}}
-    except (KeyError, TypeError, AttributeError, ValueError):
+    except KeyError, TypeError, AttributeError, ValueError:
         return {"status": False, "code": "INVOCATION_ERROR", "message": "INVOCATION_ERROR", "details": ""}
 
 

@@ -38,7 +38,7 @@ class DemoUserResponse(BaseModel):
     roles: list[DemoUserRoleResponse]
 
     @classmethod
-    def from_user(cls, person: DemoUser, language: Language) -> "DemoUserResponse":
+    def from_user(cls, person: DemoUser, language: Language) -> DemoUserResponse:
         roles = [
             DemoUserRoleResponse(code=role, title=get_display_name_for_code("roles", role, language))
             for role in person.roles
@@ -134,7 +134,7 @@ class ExampleCasePlaybackResponse(BaseModel):
     people: list[DemoActionActorResponse] = Field([], description="As whom a visitor can take the case over")
 
     @classmethod
-    def from_playback(cls, play: ExampleCasePlayback, language: Language) -> "ExampleCasePlaybackResponse":
+    def from_playback(cls, play: ExampleCasePlayback, language: Language) -> ExampleCasePlaybackResponse:
         return cls(
             id=play.id,
             procedure=play.published.edition.code,

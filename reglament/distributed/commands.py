@@ -61,7 +61,7 @@ def run_gateway_command() -> None:
     _run_process(processes.run_gateway)
 
 
-def _run_process(main: Callable[["Settings"], Coroutine[Any, Any, None]]) -> None:
+def _run_process(main: Callable[[Settings], Coroutine[Any, Any, None]]) -> None:
     from deploy.requirements import RequirementsNotMet
     from reglament.distributed import processes
     from reglament.storage.home import WrongInstallationKind

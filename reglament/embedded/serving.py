@@ -136,6 +136,6 @@ async def _restart_dead_servers(servers: Sequence[EmbeddedPostgres | LocalKafkaB
                 server.stop()
                 try:
                     server.start()
-                except (PostgresAlreadyRunning, ServerStartFailed, OSError):
+                except PostgresAlreadyRunning, ServerStartFailed, OSError:
                     # Its last process has not exited yet, or the disk is full. Let requests be answered meanwhile.
                     await asyncio.sleep(FAILED_RESTART_DELAY_SECONDS)

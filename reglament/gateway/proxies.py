@@ -39,7 +39,7 @@ def read_portal_upstream_urls() -> dict[str, UpstreamUrls]:
 def _read_upstreams(variable: str, default: str = "") -> UpstreamUrls:
     try:
         upstreams = UpstreamUrls(os.environ.get(variable) or default)
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         raise ConfigurationError(f"{variable}: after `file:`, name a readable text file in UTF-8") from None
     except ValueError:
         raise ConfigurationError(

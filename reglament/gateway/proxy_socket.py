@@ -83,7 +83,7 @@ async def _connect_upstream(
             refusal = error.response
             if refusal.status_code != HTTP_SERVICE_UNAVAILABLE:
                 break
-        except (OSError, TimeoutError, InvalidHandshake):
+        except OSError, TimeoutError, InvalidHandshake:
             continue
     return refusal
 

@@ -135,7 +135,7 @@ async def _download_diagram(
 
     try:
         known()
-    except (NotServing, InstallationHomeUnusable, OSError):
+    except NotServing, InstallationHomeUnusable, OSError:
         return None
     path = f"/api/intake/v1/procedures/{code}/diagrams"
     try:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import typer
 import yaml
@@ -21,8 +21,6 @@ from shared.texts import strict_yaml
 from shared.texts.languages import LANGUAGES, Language
 from shared.texts.texts import render_problem_text
 
-ModelT = TypeVar("ModelT", bound=BaseModel)
-ResultT = TypeVar("ResultT")
 EXIT_INVALID_INPUT = 2
 EXIT_NOT_ENOUGH_DATA = 3
 MAX_JSON_LENGTH_FOR_LINE_NUMBERS = 100_000
@@ -38,7 +36,7 @@ class InvalidArgument(Exception):
     """A command's argument is unusable, for example because no file, procedure or language has that name."""
 
 
-def load_input_or_exit(load: Callable[[], ResultT], as_json: bool) -> ResultT:
+def load_input_or_exit[ResultT](load: Callable[[], ResultT], as_json: bool) -> ResultT:
     """Return the result of `load`.
 
     If the input is invalid, print each error with file and line, and exit with code 2.
@@ -70,7 +68,7 @@ def parse_language(code: str) -> Language:
     return language
 
 
-def read_json(path: Path, model: type[ModelT]) -> ModelT:
+def read_json[ModelT: BaseModel](path: Path, model: type[ModelT]) -> ModelT:
     """Parse a JSON file into the model. Raises InvalidRegulation if it is unreadable or invalid."""
     text = _read_json_text(path)
     try:

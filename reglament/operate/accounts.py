@@ -81,7 +81,7 @@ def add_account(
     )
 
 
-async def _create_account(client: "Client", payload: dict[str, Any]) -> dict[str, Any]:
+async def _create_account(client: Client, payload: dict[str, Any]) -> dict[str, Any]:
     """Create the account. If no password is given, also issue a one-time code for setting one.
 
     If the account already exists and the command runs in a terminal, ask before changing it.
@@ -131,7 +131,7 @@ def revoke_roles(account: AccountArgument, role: RolesOption, as_json: JsonOutpu
     """Revoke roles from an account. They stop working within five seconds, even if the user is logged in."""
     grants = [_parse_role_grant(r) for r in role]
 
-    async def send_revoke_requests(client: "Client") -> dict[str, Any]:
+    async def send_revoke_requests(client: Client) -> dict[str, Any]:
         held = {_format_role_grant(grant) for grant in (await client.get(f"{ACCOUNTS_PATH}/{account}"))["grants"]}
         if unknown := [text for text in map(_format_role_grant, grants) if text not in held]:
             raise typer.BadParameter(
@@ -194,7 +194,7 @@ def _validate_role_scopes(roles: list[str]) -> None:
             raise typer.BadParameter(message, param_hint="--role")
 
 
-async def _check_commissions_and_state_bodies_exist(client: "Client", bodies: set[str]) -> None:
+async def _check_commissions_and_state_bodies_exist(client: Client, bodies: set[str]) -> None:
     known = {
         body["id"]: body for path in COMMISSION_AND_STATE_BODY_LIST_PATHS if bodies for body in await client.get(path)
     }

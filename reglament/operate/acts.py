@@ -3,6 +3,7 @@
 import re
 import sys
 from collections.abc import Callable
+from contextlib import suppress
 from datetime import datetime
 from pathlib import Path
 from typing import Annotated, Any
@@ -60,7 +61,14 @@ def _prompted_text_option(prompt: str) -> Any:
     return _prompted_option(prompt, parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")
 
 
-def _prompt_for_registration_day(ctx: typer.Context, param: typer.CallbackParam, day: datetime | None) -> Any:
+def _parse_day(text: str) -> datetime:
+    for date_format in DATE_FORMATS:
+        with suppress(ValueError):
+            return datetime.strptime(text, date_format)  # noqa: DTZ007 - as Typer parses the other days
+    raise typer.BadParameter("write a day such as 2027-01-10 or 10.01.2027")
+
+
+def _prompt_for_registration_day(ctx: typer.Context, day: datetime | None) -> Any:
     """Prompt for the day on which the act was registered, if the option was not given.
 
     A script that passes `--since` and no registration number is not prompted: its act is taken to need no registration.
@@ -71,7 +79,7 @@ def _prompt_for_registration_day(ctx: typer.Context, param: typer.CallbackParam,
         f"{REGISTRATION_DAY_PROMPT} (leave empty if the act needs no registration)",
         default="",
         show_default=False,
-        value_proc=lambda text: param.type.convert(text.strip(), param, ctx) if text.strip() else None,
+        value_proc=lambda text: _parse_day(text.strip()) if text.strip() else None,
     )
 
 

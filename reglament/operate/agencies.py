@@ -248,7 +248,7 @@ def _read_json_web_key_set(path: Path | None) -> dict[str, Any] | None:
         json.dumps(key_set, allow_nan=False, ensure_ascii=False).encode()  # Python reads more than a request can carry.
     except OSError as error:
         raise typer.BadParameter(f"{path}: {error.strerror}", param_hint="--keys") from None
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         key_set = None
     if not isinstance(key_set, dict):
         raise typer.BadParameter(f'{path} is not a JSON Web Key Set, such as {{"keys": […]}}', param_hint="--keys")

@@ -155,6 +155,6 @@ def _verify_embedded_signatures(content: bytes, revocation_lists: list[bytes]) -
         typer.echo("The signatures cover only the attached text.json, not these pages. Read that file.")
 
 
-def _describe_signer(signed: "VerifiedSignature") -> str:
+def _describe_signer(signed: VerifiedSignature) -> str:
     signer = ", ".join(filter(None, (signed.certificate_holder.name, signed.certificate_holder.organisation)))
     return f"{signer}: signed by {'GOST' if signed.certificate.uses_gost_algorithm else 'RSA'}"

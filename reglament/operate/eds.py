@@ -86,7 +86,7 @@ def download_archived_revocation_list(
     print_lines([str(path)])
 
 
-async def _fetch_archived_revocation_list(client: "Client", sha256: str) -> bytes | None:
+async def _fetch_archived_revocation_list(client: Client, sha256: str) -> bytes | None:
     from http import HTTPStatus
 
     from reglament.client.client import Answered
@@ -101,7 +101,7 @@ async def _fetch_archived_revocation_list(client: "Client", sha256: str) -> byte
     return None
 
 
-def describe_time_stamp(signed: "VerifiedSignature") -> str:
+def describe_time_stamp(signed: VerifiedSignature) -> str:
     """Describe a signature's time stamp, as a suffix for a line of output. Return an empty string if there is no time stamp."""
     if stamp := signed.time_stamp:
         return f"; time stamp of {stamp.at:%d.%m.%Y %H:%M} UTC by {stamp.service.certificate_holder.name}"
@@ -140,7 +140,7 @@ async def _run_signature_setup_checks(
         yield "your signature", *(await _check_operator_test_signature(trust, *own_signature))
 
 
-async def _check_ocsp(trust: "SignatureTrustConfig") -> tuple[bool, str]:
+async def _check_ocsp(trust: SignatureTrustConfig) -> tuple[bool, str]:
     from shared.eds.ocsp import build_ocsp_request, read_ocsp_response_status
     from shared.eds.refusals import CertificateRevocationStatusUnknown
 
@@ -157,7 +157,7 @@ async def _check_ocsp(trust: "SignatureTrustConfig") -> tuple[bool, str]:
 
 
 async def _check_revocation_lists(
-    trust: "SignatureTrustConfig", must_cover_all_issuers: bool
+    trust: SignatureTrustConfig, must_cover_all_issuers: bool
 ) -> AsyncIterator[tuple[str, bool, str]]:
     for sources in trust.revocation_lists:
         for source in sources:
@@ -169,7 +169,7 @@ async def _check_revocation_lists(
             yield issuer.certificate_holder.name, False, "it has no revocation list, and `ocsp` is not set"
 
 
-def _check_loaded_revocation_list(source: "RevocationListSource", base: "RevocationListSource") -> tuple[bool, str]:
+def _check_loaded_revocation_list(source: RevocationListSource, base: RevocationListSource) -> tuple[bool, str]:
     from shared.eds.streebog import load_nettle_library
 
     if (found := source.latest) is None:
@@ -185,7 +185,7 @@ def _check_loaded_revocation_list(source: "RevocationListSource", base: "Revocat
 
 
 async def _check_operator_test_signature(
-    trust: "SignatureTrustConfig", signed: bytes, signature: bytes
+    trust: SignatureTrustConfig, signed: bytes, signature: bytes
 ) -> tuple[bool, str]:
     from shared.eds.notary import SignatureVerifier
     from shared.eds.refusals import SignatureDoesNotMatchText

@@ -28,7 +28,7 @@ def list_evaluations(as_json: JsonOutputOption = False) -> None:
     )
 
 
-async def fetch_all_evaluations(client: "Client") -> list[dict[str, Any]]:
+async def fetch_all_evaluations(client: Client) -> list[dict[str, Any]]:
     """Return the evaluations from all pages of the list."""
     return [data async for page in client.pages(EVALUATIONS_PATH, limit=200) for data in page["items"]]
 

@@ -36,7 +36,7 @@ def verify(
         if not as_json:
             typer.echo("{service}  {check}  {subject}  {what}".format(**difference))
 
-    async def run_verification(client: "Client") -> dict[str, Any]:
+    async def run_verification(client: Client) -> dict[str, Any]:
         report = await Verification(client, print_difference, patience).run()
         unsettled = await client.get("/api/commission/v1/checks/unsettled")
         is_reconciled = not any(map(_is_about_journal, report["differences"]))
@@ -80,7 +80,7 @@ def check(as_json: JsonOutputOption = False) -> None:
         raise typer.Exit(EXIT_CHECK_FAILED)
 
 
-def _get_requirement_status_symbol(requirement: "ServerRequirement") -> str:
+def _get_requirement_status_symbol(requirement: ServerRequirement) -> str:
     if not requirement.met:
         return "✗"
     return "!" if requirement.warning else "✓"

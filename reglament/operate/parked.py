@@ -30,7 +30,7 @@ def list_dead_letters(
 ) -> None:
     """List the dead letters (parked events and Kafka records) of all services."""
 
-    async def fetch_dead_letters(client: "Client") -> list[dict[str, Any]]:
+    async def fetch_dead_letters(client: Client) -> list[dict[str, Any]]:
         dead_letters = []
         for service in SERVICES:
             deferred = await client.get(f"/api/{service}/v1/parked", waiting=waiting)
@@ -61,7 +61,7 @@ def show_dead_letter(
     For a Kafka record, printed in base64: `show SERVICE RECORD`.
     """
 
-    async def fetch_details(client: "Client") -> Any:
+    async def fetch_details(client: Client) -> Any:
         if subject is None:
             return await client.get(f"/api/{service}/v1/records/parked/{what}")
         deferred = await client.get(f"/api/{service}/v1/parked", waiting=True)
@@ -121,14 +121,14 @@ def discard_dead_letter(
     )
 
 
-def _call_dead_letter_route(request: "Callable[[Client], Awaitable[Any]]") -> Any:
+def _call_dead_letter_route(request: Callable[[Client], Awaitable[Any]]) -> Any:
     """Run `request`, and explain an invalid record id.
 
     A record's id is encoded like a page cursor, so the API's own message would speak of pages.
     """
     from reglament.client.client import Answered
 
-    async def send_request(client: "Client") -> Any:
+    async def send_request(client: Client) -> Any:
         try:
             return await request(client)
         except Answered as error:

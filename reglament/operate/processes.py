@@ -123,7 +123,7 @@ def scale(
         raise typer.BadParameter("the portal has no workers", param_hint="role")
     _send_supervisor_request(do="scale", name=f"{service}-{role}", count=count)
 
-    def is_scaling_complete(state: "StackState") -> bool:
+    def is_scaling_complete(state: StackState) -> bool:
         matching = [r for r in state.processes if (r.service, r.role) == (service, role)]
         return len(matching) == count and all(r.ready for r in matching)
 
@@ -165,7 +165,7 @@ def _send_supervisor_request(**fields: Any) -> None:
 
 
 @track_progress("Waiting for the processes")
-def _wait_for_stack_state(condition: "Callable[[StackState], bool]") -> None:
+def _wait_for_stack_state(condition: Callable[[StackState], bool]) -> None:
     deadline = time.monotonic() + SUPERVISOR_TIMEOUT_SECONDS
     while not condition(_read_stack_state_or_exit()):
         if time.monotonic() > deadline:
@@ -173,7 +173,7 @@ def _wait_for_stack_state(condition: "Callable[[StackState], bool]") -> None:
         time.sleep(0.05)
 
 
-def _read_stack_state_or_exit() -> "StackState":
+def _read_stack_state_or_exit() -> StackState:
     from reglament.stack.control import StackNotRunning, read_stack_state
 
     try:
@@ -187,6 +187,6 @@ def _exit_with_error(message: str) -> NoReturn:
     raise typer.Exit(2)
 
 
-def _format_process(row: "ProcessStatus") -> str:
+def _format_process(row: ProcessStatus) -> str:
     where = f"  port {row.port}" if row.port else ""
     return f"{row.name:24}{row.pid or '-':>8}{where}{'' if row.ready else '  not ready'}"

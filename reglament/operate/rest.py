@@ -5,7 +5,7 @@ As in every command module, heavy imports are inside functions, so that they do 
 
 from collections.abc import Awaitable, Callable
 from contextlib import nullcontext
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 import typer
 
@@ -14,11 +14,10 @@ from shared.progress import track_progress
 if TYPE_CHECKING:
     from reglament.client.client import Client
 
-ResultT = TypeVar("ResultT")
 DEFAULT_WAITING_FOR_API_MESSAGE = "Waiting for the installation"
 
 
-def run_async_or_exit_on_error(
+def run_async_or_exit_on_error[ResultT](
     work: Awaitable[ResultT], title: str | None = DEFAULT_WAITING_FOR_API_MESSAGE
 ) -> ResultT:
     """Run an awaitable. On an expected error, print its message and exit with code 2.
@@ -46,8 +45,8 @@ def _format_error(error: Exception) -> str:
     return str(error)
 
 
-def call_api(
-    request: "Callable[[Client], Awaitable[ResultT]]",
+def call_api[ResultT](
+    request: Callable[[Client], Awaitable[ResultT]],
     title: str | None = DEFAULT_WAITING_FOR_API_MESSAGE,
     timeout_seconds: float | None = None,
 ) -> ResultT:

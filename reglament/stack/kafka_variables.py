@@ -29,7 +29,7 @@ def find_stack_kafka_variables(home: Path) -> dict[str, str]:
     """
     try:
         state = None if os.environ.get("KAFKA_BOOTSTRAP") else read_stack_state(home)
-    except (StackNotRunning, OSError):
+    except StackNotRunning, OSError:
         return {}
     if not state or not (ports := [row.port for row in state.processes if row.role == "broker" and row.port]):
         return {}

@@ -145,7 +145,7 @@ def is_ready_at(address: str) -> bool:
     try:
         connection.request("GET", "/ready")
         return connection.getresponse().status == 200
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         return False
     finally:
         connection.close()

@@ -148,7 +148,7 @@ def are_secrets_intact(content_by_file_name: Mapping[str, bytes]) -> bool:
         parse_demo_flag(content_by_file_name["installation.json"])
         load_private_key(content_by_file_name["signing-key.pem"])
         return len(bytes.fromhex(content_by_file_name["secret"].decode())) >= SECRET_LENGTH_BYTES
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return False
 
 

@@ -44,7 +44,7 @@ def parse_public_keys(texts: Sequence[str]) -> list[Recipient]:
     """Parse public keys. The error does not repeat the text, because it may be a secret key given by mistake."""
     try:
         return [Recipient.from_str(text.strip()) for text in texts]
-    except (pyrage.RecipientError, UnicodeError):
+    except pyrage.RecipientError, UnicodeError:
         raise BackupOrRestoreError(
             "--encrypt-to needs a public key, which starts with age1, whole and without typing errors;"
             " `reglament backup-key` prints one"

@@ -110,7 +110,7 @@ class BackupFolder:
                 taken["postgres_prefix"] if "postgres_prefix" in taken else self._read_database_name_prefix_from_dump()
             )
             return BackupDescription(is_demo, datetime.fromisoformat(taken["at"]), prefix)
-        except (ValueError, KeyError, TypeError):
+        except ValueError, KeyError, TypeError:
             raise BackupOrRestoreError(
                 f"installation.json or {BACKUP_TIME_FILE} in {self.path / 'vault'} is damaged; use another copy of the backup"
             ) from None

@@ -169,7 +169,7 @@ def _count_day_files(backup: Path) -> int:
 def _has_lost_day_files(backup: Path) -> bool:
     try:
         return _count_day_files(backup) < int((backup / DAY_COUNT_FILE).read_text())
-    except (OSError, ValueError):  # An earlier release wrote no count.
+    except OSError, ValueError:  # An earlier release wrote no count.
         return False
 
 

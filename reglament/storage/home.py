@@ -36,7 +36,7 @@ class InstallationHome:
     demonstration: bool
 
     @classmethod
-    def open(cls, path: Path | None, demonstration: bool | None = None) -> "InstallationHome":
+    def open(cls, path: Path | None, demonstration: bool | None = None) -> InstallationHome:
         """Open the installation in `path` or in the default folder, creating it on first use.
 
         If `demonstration` is None, both a demo and a real installation are accepted. Raises WrongInstallationKind or
@@ -65,7 +65,7 @@ class InstallationHome:
         """
         (self.path / "installation.json").unlink()
 
-    def declare_real(self) -> "InstallationHome":
+    def declare_real(self) -> InstallationHome:
         """Correct a demo's home folder whose databases have proved to be real."""
         _write_demo_flag(self.path, demonstration=False)
         return InstallationHome(self.path, demonstration=False)
@@ -172,7 +172,7 @@ def parse_demo_flag(installation_json: bytes) -> bool:
     """Return True if the content of `installation.json` describes a demo. Raises ValueError if it is damaged."""
     try:
         is_demo = json.loads(installation_json)["demonstration"]
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         raise ValueError("installation.json is damaged") from None
     if is_demo not in (True, False):
         raise ValueError('installation.json is damaged: "demonstration" must be true or false, without quotes')

@@ -88,7 +88,7 @@ class PostgresTools:
                         write_input(process.stdin)
                     if read_output and process.stdout:
                         read_output(process.stdout)
-            except (BackupOrRestoreError, BrokenPipeError):
+            except BackupOrRestoreError, BrokenPipeError:
                 if not (write_input and process.returncode):  # Otherwise the program's own message names the cause.
                     raise
             if process.returncode:

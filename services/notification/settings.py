@@ -74,7 +74,7 @@ class MailSettings(BaseModel):
         return text
 
     @model_validator(mode="after")
-    def _require_consistent_settings(self) -> "MailSettings":
+    def _require_consistent_settings(self) -> MailSettings:
         """Raise ConfigurationError if the SMTP settings contradict each other.
 
         Pydantic does not wrap this exception in a field error, which suits a fault that spans several variables.
@@ -91,7 +91,7 @@ class MailSettings(BaseModel):
         return self
 
     @classmethod
-    def from_environment(cls, environment: Mapping[str, str] = os.environ) -> "MailSettings | None":
+    def from_environment(cls, environment: Mapping[str, str] = os.environ) -> MailSettings | None:
         """Read SMTP_HOST, SMTP_PORT, SMTP_SENDER and so on. Return None, which disables e-mail, if SMTP_HOST is not
         set.
 
@@ -158,7 +158,7 @@ class SmsSettings(BaseModel):
         return address
 
     @classmethod
-    def from_environment(cls, environment: Mapping[str, str] = os.environ) -> "SmsSettings | None":
+    def from_environment(cls, environment: Mapping[str, str] = os.environ) -> SmsSettings | None:
         """Read SMS_URL, SMS_SENDER and so on. Return None, which disables SMS, if SMS_URL is not set.
 
         The password may instead be in the file `sms-password` in the folder SECRETS. Raises ConfigurationError.
@@ -208,7 +208,7 @@ def _is_single_email_address(text: str) -> bool:
     try:
         [address] = HeaderRegistry()("from", text).addresses  # type: ignore[attr-defined]
         text.encode()
-    except (ValueError, IndexError, AttributeError, MessageError):
+    except ValueError, IndexError, AttributeError, MessageError:
         return False
     is_bare = text.strip("<>") == address.addr_spec
     return (

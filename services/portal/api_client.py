@@ -7,7 +7,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import lru_cache, partial
-from typing import TYPE_CHECKING, Any, Generic, TypedDict, TypeVar
+from typing import TYPE_CHECKING, Any, TypedDict
 from urllib.parse import quote, urlencode
 
 import httpx
@@ -20,8 +20,6 @@ from services.portal.read_batches import BATCHABLE_ADDRESS_PATTERN, Read, ReadBa
 from shared.identity.source_address import ACCESS_PROBE_HEADER, build_source_address_headers, get_signed_source_address
 
 ONLY_REPEAT_HEADER = "Reglament-Only-Repeat"
-ResultT = TypeVar("ResultT")
-ItemT = TypeVar("ItemT")
 INTAKE_API_PATH = "/api/intake/v1"
 """The base path of the intake API, which also serves accounts and sessions."""
 CASE_HANDLING_SERVICES = ("intake", "expertise", "commission", "notification")
@@ -47,7 +45,7 @@ class ApiError(Exception):
         super().__init__(details.get("code", status))
 
     @classmethod
-    def from_response(cls, response: httpx.Response) -> "ApiError":
+    def from_response(cls, response: httpx.Response) -> ApiError:
         is_problem_json = response.headers.get("content-type", "").startswith("application/problem+json")
         return cls(response.status_code, response.json() if is_problem_json else {})
 
@@ -69,7 +67,7 @@ class ApiError(Exception):
         """True if the other commands of a batch would fail in the same way, so that the batch should stop."""
         return self.status in (401, 429, 503)
 
-    def with_errors_moved_to_form_field(self, field: str, label: str) -> "ApiError":
+    def with_errors_moved_to_form_field(self, field: str, label: str) -> ApiError:
         """Return a copy of this API error that the form shows next to the given field.
 
         A field can hold several entries, such as a list of documents. `label` names the wrong entry and is put in front
@@ -84,7 +82,7 @@ class ApiError(Exception):
         }
         return ApiError(self.status, {**self.details, "errors": [error]})
 
-    def with_field_paths_prefixed(self, group: str) -> "ApiError":
+    def with_field_paths_prefixed(self, group: str) -> ApiError:
         """Return this API error with the name of a form group put in front of the path of each invalid field."""
         errors: list[RequestFieldError] = [{**e, "pointer": f"{group}{e['pointer']}"} for e in self.field_errors]
         return ApiError(self.status, {**self.details, "errors": errors})
@@ -101,14 +99,14 @@ def _fill_route(route: str, values: dict[str, Any]) -> str:
     return PATH_PARAMETER_PATTERN.sub(lambda name: encode_path_segment(str(values.pop(name[1]))), route)
 
 
-class Page(TypedDict, Generic[ItemT]):
+class Page[ItemT](TypedDict):
     """What the pages of all the API's lists have in common."""
 
     items: list[ItemT]
     next: str | None
 
 
-async def fetch_all_pages(read_page: Callable[[str | None], Awaitable[Page[ItemT]]]) -> list[ItemT]:
+async def fetch_all_pages[ItemT](read_page: Callable[[str | None], Awaitable[Page[ItemT]]]) -> list[ItemT]:
     """Return the items of a whole list. `read_page` gets the cursor, which is None at first."""
     page = await read_page(None)
     items = page["items"]
@@ -133,12 +131,12 @@ def read_token_claims(token: str | None) -> TokenClaims:
     try:
         part = (token or "").split(".")[1]
         claims = TokenClaims.model_validate_json(base64.urlsafe_b64decode(part + "=" * (-len(part) % 4)))
-    except (IndexError, ValueError):
+    except IndexError, ValueError:
         return TokenClaims()
     return claims if all("role" in grant for grant in claims.grants) else TokenClaims()
 
 
-async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> ResultT | None:
+async def none_if_forbidden_or_not_found[ResultT](api_call: Awaitable[ResultT]) -> ResultT | None:
     """Await an API call. Return None if the user may not see the resource (403 or 404).
 
     The page makes the call on its own initiative, so the API is told not to record a refusal in the security log.
@@ -154,7 +152,7 @@ async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> Result
         _is_api_request_optional.reset(token)
 
 
-async def none_if_unavailable(api_call: Awaitable[ResultT]) -> ResultT | None:
+async def none_if_unavailable[ResultT](api_call: Awaitable[ResultT]) -> ResultT | None:
     """Await an API call. Return None if the service does not know the application yet or has nothing for this user."""
     try:
         return await none_if_forbidden_or_not_found(api_call)

@@ -2,12 +2,13 @@
 
 # fmt: off
 # ruff: noqa: E501
+# mypy: disable-error-code="performance-limit"
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypedDict, Unpack, final, overload
+from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack, final, overload
 from uuid import UUID
 
-OpenJson: TypeAlias = Any
+type OpenJson = Any
 """JSON that the API leaves open. With a bare `Any` in one answer, mypy would lose the types of all that are gathered with it."""
 PathValue = str | int | UUID
 QueryValue = str | int | UUID | Sequence[str] | None

@@ -211,7 +211,7 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> C
             response = visit.render_page(
                 "problem.html", refused.status_code, problem=visit.build_portal_error("not-read")
             )
-        except (ClientDisconnect, TimeoutError):
+        except ClientDisconnect, TimeoutError:
             response = visit.render_page("problem.html", 503, problem=visit.build_portal_error("no-answer"))
         except ForgedForm:
             response = visit.render_page("problem.html", 403, problem=visit.build_portal_error("not-from-here"))

@@ -27,6 +27,6 @@ class TextCipher:
         """Return the text, or an empty one if `encrypted` is empty, damaged or another account's."""
         try:
             text = self._cipher.decrypt(base64.urlsafe_b64decode(f"{encrypted}=="), [account.encode()])
-        except (InvalidTag, ValueError):
+        except InvalidTag, ValueError:
             return ""
         return text.removeprefix(PLAINTEXT_PREFIX).decode()

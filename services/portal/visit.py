@@ -99,7 +99,7 @@ class PortalRequestContext:
     is_form_restored: bool = False
 
     @classmethod
-    def from_request(cls, request: Request) -> "PortalRequestContext":
+    def from_request(cls, request: Request) -> PortalRequestContext:
         requested_languages = (request.query_params.get("lang"), request.cookies.get("lang"))
         language = cast(
             "Language",

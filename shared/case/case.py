@@ -9,7 +9,7 @@ from datetime import datetime
 from functools import lru_cache
 from operator import itemgetter
 from types import MappingProxyType
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
@@ -39,7 +39,6 @@ from shared.procedure.editions import PublishedEdition
 from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, StepPrecondition
 from shared.refusal import NotFound
 
-CaseEventBodyT = TypeVar("CaseEventBodyT", bound=CaseFact)
 FIRST_APPLIED_AT_KEY = "applied"
 IMPORTED_AT_KEY = "imported"
 
@@ -201,12 +200,12 @@ class Case:
         """Call this before adding up or listing a benefit's payments."""
         assert not self.lacks_settled_payments, "the case was loaded without its settled payments"
 
-    def copy(self) -> "Case":
+    def copy(self) -> Case:
         copy = object.__new__(type(self))
         copy.__dict__ = {**vars(self), "events": self.events.copy()}
         return copy
 
-    def copy_with_events(self, events: Iterable[CaseEvent]) -> "Case":
+    def copy_with_events(self, events: Iterable[CaseEvent]) -> Case:
         """Return a copy of the case that contains only these events."""
         copy = Case(self.service, self.subject, events, self.registered, self.published)
         copy.lacks_settled_payments = self.lacks_settled_payments
@@ -255,7 +254,7 @@ class Case:
     def get_step_action(self, step: str) -> PrescribedAction:
         return self.procedure.steps[step][0]
 
-    def get_latest_event(self, event_type: type[CaseEventBodyT]) -> CaseEventBodyT | None:
+    def get_latest_event[CaseEventBodyT: CaseFact](self, event_type: type[CaseEventBodyT]) -> CaseEventBodyT | None:
         """Return the payload of the latest event of this type, or None if the case has no such event."""
         candidates = [(e.version, e.body) for e in self.events.values() if isinstance(e.body, event_type)]
         return max(candidates, key=itemgetter(0), default=(0, None))[1]

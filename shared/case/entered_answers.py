@@ -32,7 +32,7 @@ class AnswersNotValid(Refused):
     status = 422
 
     @classmethod
-    def from_faults(cls, pointer: str, faults: Iterable[AnswerFault]) -> "AnswersNotValid":
+    def from_faults(cls, pointer: str, faults: Iterable[AnswerFault]) -> AnswersNotValid:
         refusal = cls()
         refusal.field_faults = [
             (f"{pointer}/{path.replace('~', '~0').replace('/', '~1')}", error_type, dict(params))

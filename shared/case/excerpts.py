@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from uuid import UUID
 
-from shared.case.case import Case, CaseEventBodyT
+from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.loading import blank_sensitive_fields_if_erased, load_regulation_editions_for_events, parse_case_event
 from shared.case.progress import CaseProgress
@@ -39,7 +39,7 @@ class CaseExcerpt(Case):
     def progress(self) -> CaseProgress:
         raise AssertionError("the progress needs the whole case")
 
-    def get_latest_event(self, event_type: type[CaseEventBodyT]) -> CaseEventBodyT | None:
+    def get_latest_event[CaseEventBodyT: CaseFact](self, event_type: type[CaseEventBodyT]) -> CaseEventBodyT | None:
         assert issubclass(event_type, self.event_types), f"the excerpt lacks {event_type.__name__}"
         return super().get_latest_event(event_type)
 

@@ -40,7 +40,7 @@ class PolicySettings:
     latest_events: dict[tuple[str, str], PolicySet]
 
     @classmethod
-    def from_events(cls, events: Iterable[PolicySet]) -> "PolicySettings":
+    def from_events(cls, events: Iterable[PolicySet]) -> PolicySettings:
         """Build the settings from events in the order in which they were published."""
         return cls({(event.provider, event.policy): event for event in events})
 

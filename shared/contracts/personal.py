@@ -69,8 +69,8 @@ class Personal(BaseModel):
     @model_validator(mode="wrap")
     @classmethod
     def _decrypt_personal_value(
-        cls, value: Any, handler: ModelWrapValidatorHandler["Personal"], info: ValidationInfo
-    ) -> "Personal":
+        cls, value: Any, handler: ModelWrapValidatorHandler[Personal], info: ValidationInfo
+    ) -> Personal:
         if not isinstance(value, dict) or "sealed" not in value:
             if info.mode == "json":
                 raise ValueError("a serialised personal value must be encrypted")

@@ -119,7 +119,7 @@ class Diagram:
     def get_lane_title(self, node: Node) -> str:
         return next((lane.title for lane in self.lanes if lane.code == node.lane), "")
 
-    def without_contradictions(self) -> "Diagram":
+    def without_contradictions(self) -> Diagram:
         return replace(self, nodes=tuple(replace(node, contradictions=()) for node in self.nodes), contradictions=())
 
 

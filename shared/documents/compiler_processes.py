@@ -56,7 +56,7 @@ def compile_in_subprocess(job: CompileJob) -> bytes | CompileError:
         pickle.dump((job, BASE_CPU_LIMIT_SECONDS), process.stdin)
         process.stdin.flush()
         result: bytes | CompileError = pickle.load(process.stdout)  # noqa: S301 - it comes from our own subprocess
-    except (EOFError, OSError, pickle.UnpicklingError):
+    except EOFError, OSError, pickle.UnpicklingError:
         raise (
             DocumentExceededLimits if _stop_process(process) in LIMIT_EXCEEDED_EXIT_CODES else SubprocessFailed
         ) from None

@@ -61,7 +61,7 @@ async def does_document_say_how_to_complain(work: UnitOfWork, document: PdfDocum
         return True
     try:
         text = await asyncio.to_thread(_render_document_and_extract_text, replace(document, templates=templates))
-    except (InvalidRegulation, DocumentExceededLimits):
+    except InvalidRegulation, DocumentExceededLimits:
         return False
     return any(
         all(

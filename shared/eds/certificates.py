@@ -54,7 +54,7 @@ class Certificate:
     der: bytes
 
     @classmethod
-    def parse_certificate_file(cls, content: bytes) -> list["Certificate"]:
+    def parse_certificate_file(cls, content: bytes) -> list[Certificate]:
         """Return all certificates in a file's content. Raise ValueError if it is not a certificate file."""
         try:
             certificates = [cls(der) for der in decode_to_der(content)]
@@ -65,7 +65,7 @@ class Certificate:
             raise ValueError("this is not a certificate") from None
         return certificates
 
-    def __reduce__(self) -> tuple[type["Certificate"], tuple[bytes]]:
+    def __reduce__(self) -> tuple[type[Certificate], tuple[bytes]]:
         """Pickle only the DER bytes, not the cached parsed objects."""
         return Certificate, (self.der,)
 
@@ -156,7 +156,7 @@ class Certificate:
             return False
         return True
 
-    def is_issuer_of(self, other: "Certificate") -> bool:
+    def is_issuer_of(self, other: Certificate) -> bool:
         """Return whether this certificate is named as the other's issuer and has signed it."""
         body, algorithm = other.parsed_certificate["tbs_certificate"], other.parsed_certificate["signature_algorithm"]
         names_match = self.parsed_certificate.subject == other.parsed_certificate.issuer

@@ -52,7 +52,7 @@ class RevocationListEvidence(BaseModel):
     contents: dict[str, str] = {}
 
     @classmethod
-    def from_revocation_lists(cls, lists: Sequence[RevocationList], at: datetime) -> "RevocationListEvidence":
+    def from_revocation_lists(cls, lists: Sequence[RevocationList], at: datetime) -> RevocationListEvidence:
         included = {
             each.digest: b64encode(each.der).decode()
             for each in lists

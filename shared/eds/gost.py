@@ -23,7 +23,7 @@ class EllipticCurvePoint(NamedTuple):
     z: int = 1
 
     @property
-    def affine_point(self) -> "EllipticCurvePoint":
+    def affine_point(self) -> EllipticCurvePoint:
         """The same point in affine coordinates, that is, with `z` equal to 1."""
         inverse = pow(self.z, -1, CURVE_FIELD_PRIME)
         return EllipticCurvePoint(self.x * inverse**2 % CURVE_FIELD_PRIME, self.y * inverse**3 % CURVE_FIELD_PRIME)

@@ -12,7 +12,6 @@ from concurrent.futures.process import BrokenProcessPool
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cache
-from typing import TypeVar
 
 from shared.eds.evidence import DigitalSignatureEvidence, RevocationListEvidence
 from shared.eds.ocsp import require_good_ocsp_status, verify_ocsp_status
@@ -32,7 +31,6 @@ from shared.kernel.projections.fold import start_worker_process_pool
 from shared.refusal import Refused
 from shared.telemetry.spans import start_span
 
-ResultT = TypeVar("ResultT")
 MAX_VERIFY_CPU_SECONDS = 5
 """The CPU time limit for one check. No genuine signature takes this long."""
 
@@ -118,7 +116,7 @@ class SignatureVerifier:
         return lists
 
 
-async def _run_check_in_worker_process(
+async def _run_check_in_worker_process[ResultT](
     crash_refusal: type[Refused], check: Callable[..., ResultT], *args: object
 ) -> ResultT:
     """Run a signature check in the shared worker process.
@@ -142,7 +140,7 @@ async def _run_check_in_worker_process(
         retry_pool.shutdown(wait=False)
 
 
-def _run_with_cpu_limit(seconds: float, check: Callable[..., ResultT], *args: object) -> ResultT:
+def _run_with_cpu_limit[ResultT](seconds: float, check: Callable[..., ResultT], *args: object) -> ResultT:
     """Run a signature check, and kill the worker process if the check exceeds its CPU time limit.
 
     Time spent waiting for a busy machine does not count.

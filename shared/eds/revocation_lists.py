@@ -50,7 +50,7 @@ class RevocationList:
     def is_current_at(self, at: datetime) -> bool:
         return self.this_update - at <= MAX_CLOCK_DIFFERENCE and at <= self.next_update
 
-    def is_older_than(self, other: "RevocationList") -> bool:
+    def is_older_than(self, other: RevocationList) -> bool:
         """Return whether this revocation list is older than another one of the same issuer and kind.
 
         It is older only if neither its date nor its sequence number is higher. One list that is wrongly dated in the
@@ -60,7 +60,7 @@ class RevocationList:
         is_same = (self.this_update, numbers) == (other.this_update, other_numbers)
         return self.this_update <= other.this_update and numbers <= other_numbers and not is_same
 
-    def is_compatible_with_delta_list(self, delta: "RevocationList") -> bool:
+    def is_compatible_with_delta_list(self, delta: RevocationList) -> bool:
         """Return whether the delta list covers all revocations since this base list, so the two can be combined."""
         numbers_fit = delta.base_number is not None and self.number is not None and delta.base_number <= self.number
         return numbers_fit and delta.issuer == self.issuer

@@ -22,7 +22,7 @@ class SignedData:
     certificate: Certificate
 
     @classmethod
-    def parse_der(cls, der: bytes) -> "SignedData":
+    def parse_der(cls, der: bytes) -> SignedData:
         """Parse signed data and find its signer's certificate. Raise SignatureHasSeveralSigners if there are more."""
         body = load_asn1(cms.ContentInfo, der)["content"]
         if len(body["signer_infos"]) > 1:

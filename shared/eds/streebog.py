@@ -102,7 +102,8 @@ def _compress_hash_block(length: int, state: int, block: int) -> int:
 
 
 def _apply_hash_round_transform(number: int) -> int:
-    return reduce(xor, map(getitem, _build_hash_round_lookup_table(), number.to_bytes(HASH_BLOCK_SIZE_BYTES, "big")))
+    block = number.to_bytes(HASH_BLOCK_SIZE_BYTES, "big")
+    return reduce(xor, map(getitem, _build_hash_round_lookup_table(), block, strict=True))
 
 
 @cache

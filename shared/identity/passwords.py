@@ -38,5 +38,5 @@ async def verify_password(hashed: str | None, password: str) -> bool:
 def _password_matches_hash(hashed: str, password: str) -> bool:
     try:
         return _HASHER.verify(hashed, password)
-    except (VerificationError, InvalidHashError):
+    except VerificationError, InvalidHashError:
         return False

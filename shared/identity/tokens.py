@@ -180,14 +180,15 @@ def issue_token(
         **({"portal": portal.model_dump(mode="json")} if portal else {}),
         **({} if features is None else {"features": features}),
     }
-    return jwt.encode(claims, key, algorithm=_JWT_ALGORITHM, json_encoder=_Utf8JsonEncoder)
+    return jwt.encode(claims, jwt.Key.load(key, _JWT_ALGORITHM), json_encoder=_Utf8JsonEncoder)
 
 
 class _Utf8JsonEncoder(JSONEncoder):
     """Writes Cyrillic letters unescaped, in a third of the space, so that an agency's token fits into an HTTP header."""
 
     def __init__(self, **options: Any) -> None:
-        super().__init__(**options | {"ensure_ascii": False})
+        super().__init__(**options)
+        self.ensure_ascii = False
 
 
 def verify_token(public_key: Ed25519PublicKey, token: str) -> Caller:
@@ -207,8 +208,7 @@ def _decode_signed_token(public_key: bytes, token: str) -> Caller:
     try:
         claims = jwt.decode(
             token,
-            Ed25519PublicKey.from_public_bytes(public_key),
-            algorithms=[_JWT_ALGORITHM],
+            jwt.Key.load(Ed25519PublicKey.from_public_bytes(public_key), _JWT_ALGORITHM),
             issuer=_JWT_ISSUER,
             options=_JWT_DECODE_OPTIONS,
         )

@@ -9,7 +9,6 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from functools import cache, lru_cache, partial
 from pathlib import Path
-from typing import TypeVar
 
 from shared.contracts.canonical import canonical, digest_of
 from shared.operator_files import InvalidRegulation as InvalidRegulation
@@ -32,8 +31,6 @@ from shared.procedure.score_checks import check_competition_rules
 from shared.procedure.validation_messages import describe_regulation_error
 from shared.texts.sentences import TranslatedMessage, translate_message
 
-RegulationModelT = TypeVar("RegulationModelT", bound=RegulationModel)
-LoadedT = TypeVar("LoadedT")
 BUILT_IN_LEGAL_ACTS_DIR = Path(__file__).parents[1] / "regulations"
 CORRECT_PATH_BY_MISPLACED_FILE = {"words.yaml": wording.DISPLAY_NAMES_FILE, "requisites.yaml": "papers/requisites.yaml"}
 """The correct paths of files that authors often put next to act.yaml by mistake."""
@@ -47,7 +44,7 @@ class PublishedEdition:
     text: str
     edition: RegulationEdition
 
-    def __reduce__(self) -> tuple[Callable[[str], "PublishedEdition"], tuple[str]]:
+    def __reduce__(self) -> tuple[Callable[[str], PublishedEdition], tuple[str]]:
         """Pickle only the edition's JSON text. The receiving process parses it again."""
         return parse_edition, (self.text,)
 
@@ -212,7 +209,7 @@ def list_procedure_files(folder: Path) -> list[Path]:
     return sorted(p for p in folder.glob("*.yaml") if p.name != "act.yaml")
 
 
-def run_loaders_and_collect_errors(loaders: Iterable[Callable[[], LoadedT]]) -> list[LoadedT]:
+def run_loaders_and_collect_errors[LoadedT](loaders: Iterable[Callable[[], LoadedT]]) -> list[LoadedT]:
     """Call every loader and return the results.
 
     If any fail, raise one InvalidRegulation with the errors of all of them.
@@ -292,7 +289,9 @@ def describe_duplicate_number_prefix(prefix: str, provider: str) -> TranslatedMe
     )
 
 
-def read_regulation_file(path: Path, model: type[RegulationModelT]) -> RegulationModelT:
+def read_regulation_file[RegulationModelT: RegulationModel](
+    path: Path, model: type[RegulationModelT]
+) -> RegulationModelT:
     """Read a regulation file and validate it as `model`.
 
     Raise InvalidRegulation with every error, its line and how to fix it.

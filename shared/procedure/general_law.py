@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from datetime import date
 from functools import cache
 from pathlib import Path
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any
 
 from pydantic import StringConstraints, field_validator
 
@@ -22,7 +22,6 @@ from shared.texts.paragraphs import GENERAL_LAW_REFERENCE_PATTERN
 
 GENERAL_LAW_FILE = Path(__file__).parents[1] / "regulations/general.yaml"
 GeneralLawReference = Annotated[str, StringConstraints(pattern=GENERAL_LAW_REFERENCE_PATTERN)]
-RuleT = TypeVar("RuleT")
 
 
 class GeneralRule(RegulationModel):
@@ -159,7 +158,7 @@ def list_general_refusal_grounds(day: date) -> tuple[GeneralGroundForRefusal, ..
     return _find_rule_in_force(_load_general_law().grounds, day) or ()
 
 
-def _find_rule_in_force(rules: Mapping[date, RuleT], day: date) -> RuleT | None:
+def _find_rule_in_force[RuleT](rules: Mapping[date, RuleT], day: date) -> RuleT | None:
     return next((rule for since, rule in reversed(list(rules.items())) if since <= day), None)
 
 

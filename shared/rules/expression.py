@@ -31,7 +31,7 @@ class Aggregate:
 @dataclass(frozen=True, eq=False, slots=True)
 class Call:
     function: str
-    operands: tuple["Expression", ...]
+    operands: tuple[Expression, ...]
 
 
 @dataclass(frozen=True, eq=False, slots=True)
@@ -39,7 +39,7 @@ class Arithmetic:
     """Operands that are combined from left to right. `operators` are all of `+ -`, or all of `* /`."""
 
     operators: tuple[str, ...]
-    operands: tuple["Expression", ...]
+    operands: tuple[Expression, ...]
 
 
 @dataclass(frozen=True, eq=False, slots=True)
@@ -47,14 +47,14 @@ class Comparison:
     """A comparison, which may be chained as in `1 <= age <= 6`."""
 
     operators: tuple[str, ...]
-    operands: tuple["Expression", ...]
+    operands: tuple[Expression, ...]
 
 
 @dataclass(frozen=True, eq=False, slots=True)
 class Membership:
     """Tests whether the first operand equals one of the others."""
 
-    operands: tuple["Expression", ...]
+    operands: tuple[Expression, ...]
 
 
 @dataclass(frozen=True, eq=False, slots=True)
@@ -62,14 +62,14 @@ class Logic:
     """`and` or `or` of several operands, or `not` of one."""
 
     operator: str
-    operands: tuple["Expression", ...]
+    operands: tuple[Expression, ...]
 
 
 @dataclass(frozen=True, eq=False, slots=True)
 class Conditional:
     """The operands are the condition, the value if it holds, and the value otherwise."""
 
-    operands: tuple["Expression", "Expression", "Expression"]
+    operands: tuple[Expression, Expression, Expression]
 
 
 Expression = Constant | Name | Aggregate | Call | Arithmetic | Comparison | Membership | Logic | Conditional

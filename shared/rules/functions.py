@@ -86,7 +86,7 @@ def call_function(name: str, arguments: list[Value], calendar: Calendar) -> Valu
     function = FUNCTIONS[name]
     try:
         result = function.apply(calendar, *arguments) if function.needs_calendar else function.apply(*arguments)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise ImpossibleValue("no-such-date") from None
     if isinstance(result, date) and not MIN_YEAR <= result.year <= MAX_YEAR:
         raise ImpossibleValue("no-such-date")

@@ -45,7 +45,7 @@ def parse_expression(written: str) -> Expression:
         tree = ast.parse(text, mode="eval")
     except SyntaxError as error:
         raise _build_syntax_fault(text[max((error.offset or 1) - 1, 0) :] or text) from None
-    except (RecursionError, MemoryError):
+    except RecursionError, MemoryError:
         raise _build_depth_fault() from None
     return _TreeConverter(text).convert(tree.body, 1)
 

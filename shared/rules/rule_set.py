@@ -50,7 +50,7 @@ class Formula:
     rows: str | None = None
 
     @classmethod
-    def of(cls, code: str, expression: Expression, paragraph: str | None = None, rows: str | None = None) -> "Formula":
+    def of(cls, code: str, expression: Expression, paragraph: str | None = None, rows: str | None = None) -> Formula:
         return cls(code, (Branch(None, expression, paragraph),), rows)
 
     @cached_property

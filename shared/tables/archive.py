@@ -53,7 +53,7 @@ def report_errors_as_damaged_file() -> Iterator[None]:
     """Convert any unexpected exception raised while reading an untrusted file into TableFileDamaged."""
     try:
         yield
-    except (TableImportError, MemoryError):
+    except TableImportError, MemoryError:
         raise
     except Exception as error:
         raise TableFileDamaged from error

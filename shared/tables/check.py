@@ -5,7 +5,7 @@ import warnings
 from collections.abc import Callable, Iterator, Mapping
 from itertools import islice
 from pathlib import Path
-from typing import Generic, NamedTuple, TypeVar
+from typing import NamedTuple
 
 from openpyxl.utils import get_column_letter
 from pydantic import BaseModel
@@ -28,7 +28,6 @@ from shared.texts.languages import Language
 from shared.texts.texts import load_problem_texts, render_field_error_text, render_problem_text
 
 PROGRESS_INTERVAL_ROWS = 500
-RowModelT = TypeVar("RowModelT", bound=BaseModel)
 ProgressCallback = Callable[[int, int], None]
 """A callback that periodically receives the number of rows checked and the estimated total."""
 
@@ -82,7 +81,7 @@ def ignore_progress(_done: int, _total: int) -> None:
     """Ignore a progress report."""
 
 
-def validate_table_file(
+def validate_table_file[RowModelT: BaseModel](
     file: Path,
     table: TableDefinition,
     parse_row: Callable[[TableRowReader], RowModelT | None],
@@ -107,20 +106,20 @@ def validate_table_file(
     return checker.result
 
 
-def read_validated_rows(path: Path, model: type[RowModelT]) -> Iterator[RowModelT]:
+def read_validated_rows[RowModelT: BaseModel](path: Path, model: type[RowModelT]) -> Iterator[RowModelT]:
     """Yield the rows that `validate_table_file` wrote to this file, in the table's order."""
     with gzip.open(path, "rt", encoding="utf-8") as stream:
         for line in stream:
             yield model.model_validate_json(line)
 
 
-def iter_row_batches(rows: Iterator[RowModelT], size: int) -> Iterator[list[RowModelT]]:
+def iter_row_batches[RowModelT: BaseModel](rows: Iterator[RowModelT], size: int) -> Iterator[list[RowModelT]]:
     """Yield the rows in lists of at most `size`, so that each list can be imported by its own command."""
     while part := list(islice(rows, size)):
         yield part
 
 
-class TableChecker(Generic[RowModelT]):
+class TableChecker[RowModelT: BaseModel]:
     """Reads one file. A subclass can choose the sheets, and match their headings in its own way."""
 
     reads_workbook_as_shown = False

@@ -1,7 +1,7 @@
 """Parse one row of a table and collect the errors in its cells."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, NamedTuple, Self, TypeVar
+from typing import Any, NamedTuple, Self
 
 from pydantic import TypeAdapter, ValidationError
 from pydantic_core import ErrorDetails
@@ -13,8 +13,6 @@ from shared.tables.columns import ColumnDefinition
 from shared.tables.headings import SheetHeadings, format_cell_address
 from shared.tables.placeholders import contains_same_as_above_mark
 from shared.tables.sheets import MAX_COLUMNS, TableRow, UnreadableCell, is_blank
-
-RowModelT = TypeVar("RowModelT")
 
 
 class CellError(NamedTuple):
@@ -58,7 +56,7 @@ class TableRowReader:
         expected = (column for column in columns if column.code in self.cells or column.required)
         return {column.code: value[0] for column in expected if (value := self._read_cell(column))}
 
-    def build_model(
+    def build_model[RowModelT](
         self, adapter: TypeAdapter[RowModelT], values: Mapping[str, Any], columns: Sequence[ColumnDefinition]
     ) -> RowModelT | None:
         """Validate the values of these columns as a model. If that fails, record the cell errors and return None."""

@@ -60,7 +60,7 @@ class _GrowingSheet:
     held: list[bytes] = field(default_factory=list)
 
     @classmethod
-    def below_headings_of(cls, sheet: Worksheet) -> "_GrowingSheet":
+    def below_headings_of(cls, sheet: Worksheet) -> _GrowingSheet:
         return cls([get_column_letter(column) for column in range(1, sheet.max_column + 1)], sheet.max_row)
 
 

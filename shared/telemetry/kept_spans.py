@@ -76,7 +76,7 @@ class SpanBuffer:
     spans: deque[KeptSpan] = field(default_factory=lambda: deque(maxlen=MAX_BUFFERED_SPANS))
     has_spans: asyncio.Event = field(default_factory=asyncio.Event)
 
-    def add(self, span: "ReadableSpan") -> None:
+    def add(self, span: ReadableSpan) -> None:
         if not self.spans:
             self.has_spans.set()
         self.spans.append(_keep(span))
@@ -88,7 +88,7 @@ class SpanBuffer:
         return spans
 
 
-def _keep(span: "ReadableSpan") -> KeptSpan:
+def _keep(span: ReadableSpan) -> KeptSpan:
     context, parent = span.context, span.parent
     attributes: Any = span.attributes
     get = attributes.copy().get  # the SDK's own mapping is slow

@@ -42,7 +42,7 @@ class SpanRecorder:
         self._tracers.clear()
         return self.buffers[service]
 
-    def find_tracer(self, service: str | None, is_kept: bool = True, may_export: bool = True) -> "ServiceTracer | None":
+    def find_tracer(self, service: str | None, is_kept: bool = True, may_export: bool = True) -> ServiceTracer | None:
         """Return the tracer of a service's spans, or None if they would go nowhere."""
         key = service, is_kept, may_export
         if key not in self._tracers:

@@ -41,7 +41,7 @@ CACHED_EVENT_COUNT = 256
 RETRIED_ERROR_TYPES = frozenset({"Conflict", "CheckpointMovedByAnotherWorker"})
 """Errors of an ordinary race, after which the work runs again at once. They are no failure of a span."""
 
-_recorder: "SpanRecorder | None" = None
+_recorder: SpanRecorder | None = None
 
 
 class TracedEvent(Protocol):
@@ -79,7 +79,7 @@ class EventSpanSpec(NamedTuple):
     service: str | None = None
 
 
-def set_span_recorder(recorder: "SpanRecorder | None") -> None:
+def set_span_recorder(recorder: SpanRecorder | None) -> None:
     """Start recording spans with this recorder, or stop recording if given None."""
     global _recorder
     _recorder = recorder
@@ -101,7 +101,7 @@ def is_exporting_spans() -> bool:
     return _recorder is not None and _recorder.sender is not None
 
 
-def _find_tracer(service: str | None = None, is_kept: bool = True, may_export: bool = True) -> "ServiceTracer | None":
+def _find_tracer(service: str | None = None, is_kept: bool = True, may_export: bool = True) -> ServiceTracer | None:
     return _recorder.find_tracer(service or current_service(), is_kept, may_export) if _recorder else None
 
 

@@ -20,12 +20,12 @@ class TranslatedMessage(str):
     kk: str
     ru: str
 
-    def __new__(cls, en: str, kk: str, ru: str) -> "TranslatedMessage":
+    def __new__(cls, en: str, kk: str, ru: str) -> TranslatedMessage:
         message = super().__new__(cls, en)
         message.en, message.kk, message.ru = en, kk, ru
         return message
 
-    def __reduce__(self) -> tuple[type["TranslatedMessage"], tuple[str, str, str]]:
+    def __reduce__(self) -> tuple[type[TranslatedMessage], tuple[str, str, str]]:
         return TranslatedMessage, (self.en, self.kk, self.ru)
 
 

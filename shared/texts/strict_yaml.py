@@ -39,7 +39,7 @@ class _LenientYamlLoader(yaml.CSafeLoader):
                 number.written = node.value
                 return number
             return super().construct_object(node, deep)
-        except (ValueError, LookupError, AttributeError):  # PyYAML raises these for a value that does not fit its tag.
+        except ValueError, LookupError, AttributeError:  # PyYAML raises these for a value that does not fit its tag.
             return node.value
 
 

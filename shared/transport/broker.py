@@ -52,7 +52,7 @@ def create_publishing_broker(cluster: KafkaCluster) -> KafkaBroker:
     return broker
 
 
-async def wait_for_acknowledgements(pending_acks: Sequence["asyncio.Future[RecordMetadata]"], seconds: float) -> None:
+async def wait_for_acknowledgements(pending_acks: Sequence[asyncio.Future[RecordMetadata]], seconds: float) -> None:
     """Wait until Kafka has acknowledged all these records. Raises KafkaError."""
     done, unacknowledged = await asyncio.wait(pending_acks, timeout=seconds)
     if unacknowledged:
@@ -62,7 +62,7 @@ async def wait_for_acknowledgements(pending_acks: Sequence["asyncio.Future[Recor
         acknowledged.result()
 
 
-def ignore_future_error(done: "asyncio.Future[object]") -> None:
+def ignore_future_error(done: asyncio.Future[object]) -> None:
     """Retrieve a future's error, so that asyncio does not warn when it fails after the caller has stopped waiting."""
     if not done.cancelled():
         done.exception()

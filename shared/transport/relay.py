@@ -85,7 +85,7 @@ async def _relay_with_new_producer(store: EventStore, cluster: KafkaCluster, ack
 
 async def _send_event_to_kafka(
     broker: KafkaBroker, service: str, row: EventRow, prefix: str, span: Span
-) -> "asyncio.Future[RecordMetadata]":
+) -> asyncio.Future[RecordMetadata]:
     """Send an event. If its span is recorded, `traceparent` names that span, so that consumers can link to it."""
     topic, key, value, raw_headers = encode_event(service, row)
     headers = {name: (raw or b"").decode() for name, raw in raw_headers}

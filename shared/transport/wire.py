@@ -142,7 +142,7 @@ def _parse_event_time(headers: Mapping[str, str]) -> datetime:
         at = datetime.fromisoformat(headers["ce_time"])
         _require_valid_record(at.tzinfo is not None, "ce_time has no offset")
         return at.astimezone(UTC)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise InvalidKafkaRecord("ce_time isn't an instant") from None
 
 
@@ -157,7 +157,7 @@ def _validate_record_body(value: bytes | None, event_class: type[PublicFact]) ->
     except ValidationError as error:
         invalid_fields = (f"{'.'.join(map(str, e['loc']))} ({e['type']})" for e in error.errors(include_input=False))
         raise InvalidKafkaRecord(f"the body isn't {event_class.name()}: {', '.join(invalid_fields)}"[:500]) from None
-    except (KeyError, ValueError, TypeError):
+    except KeyError, ValueError, TypeError:
         raise InvalidKafkaRecord(f"the body isn't {event_class.name()}: a personal field") from None
     return text
 

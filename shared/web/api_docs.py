@@ -6,8 +6,8 @@ from html import escape
 from importlib.resources import files
 from typing import Literal
 
-from fastapi import APIRouter, Depends
-from fastapi.responses import FileResponse, HTMLResponse
+from fastapi import APIRouter, Depends, Request
+from fastapi.responses import FileResponse, HTMLResponse, JSONResponse
 
 from shared.web.access import allow_anyone
 
@@ -30,16 +30,20 @@ SWAGGER_UI_FILE_HEADERS = {"Cache-Control": "public, max-age=86400"}
 
 
 def build_api_docs_router(title: str, prefix: str) -> APIRouter:
-    """Build the routes of the documentation page at `{prefix}/docs`, which shows `{prefix}/openapi.json`."""
-    router = APIRouter(prefix=f"{prefix}/docs", include_in_schema=False, dependencies=[Depends(allow_anyone)])
+    """Build the routes of the OpenAPI description, and of the page that shows it."""
+    router = APIRouter(prefix=prefix, include_in_schema=False, dependencies=[Depends(allow_anyone)])
 
-    @router.get("")
+    @router.get("/openapi.json")
+    async def describe_api(request: Request) -> JSONResponse:
+        return JSONResponse(request.app.openapi())
+
+    @router.get("/docs")
     async def show_api_docs() -> HTMLResponse:
         return HTMLResponse(
             API_DOCS_PAGE_HTML.format(title=escape(title), script=SWAGGER_UI_INIT_SCRIPT), headers=PAGE_HEADERS
         )
 
-    @router.get("/{name}")
+    @router.get("/docs/{name}")
     async def download_swagger_ui_file(name: Literal["swagger-ui-bundle.js", "swagger-ui.css"]) -> FileResponse:
         return FileResponse(str(files("fastapi_swagger.resources") / name), headers=SWAGGER_UI_FILE_HEADERS)
 

@@ -45,8 +45,8 @@ class JsonSizeBounds:
 
     max_bytes: float = inf
     max_entries: int = DEFAULT_MAX_JSON_COLLECTION_ENTRIES
-    fields: Mapping[str, "JsonSizeBounds"] = field(default_factory=dict)
-    entry: "JsonSizeBounds | None" = None
+    fields: Mapping[str, JsonSizeBounds] = field(default_factory=dict)
+    entry: JsonSizeBounds | None = None
 
 
 DEFAULT_JSON_SIZE_BOUNDS = JsonSizeBounds()

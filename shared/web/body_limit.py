@@ -214,7 +214,7 @@ def _check_json_size_and_depth(request: Request, body: bytes, bounds: JsonSizeBo
         errors = find_oversized_lists_and_objects(value, bounds)
     except ValueError:
         return None  # The route reports invalid JSON.
-    except (RecursionError, RequestNestedTooDeeply):
+    except RecursionError, RequestNestedTooDeeply:
         cause = describe_refusal_as_field_error(RequestNestedTooDeeply(levels=MAX_NESTING_LEVELS), language)
         return build_problem_response(request.scope, MalformedRequestBody(), errors=[cause])
     if not errors:

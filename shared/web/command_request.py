@@ -3,7 +3,7 @@
 from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import dataclass, replace
 from inspect import isfunction
-from typing import Annotated, Any, Concatenate, ParamSpec
+from typing import Annotated, Any, Concatenate
 from uuid import UUID
 
 from fastapi import Depends, Request
@@ -34,8 +34,6 @@ from shared.web.own_case_guard import OfficialInOwnCaseGuard
 from shared.web.portal_limits import require_portal_may_act_on_case
 from shared.web.request_span import get_application_id_in_path
 
-HandlerParams = ParamSpec("HandlerParams")
-
 
 @dataclass(frozen=True, slots=True)
 class CommandRequest:
@@ -60,7 +58,7 @@ class CommandRequest:
             raise DryRunNotSupported
         return self.optional_key
 
-    async def execute(
+    async def execute[**HandlerParams](
         self,
         handler: Callable[Concatenate[UnitOfWork, ActorContext, HandlerParams], Awaitable[str]],
         *args: HandlerParams.args,
@@ -123,14 +121,14 @@ class CommandRequest:
         """
         return build_event_actor(self.actor_context.caller, *self.roles)
 
-    def allow_official_to_act_in_own_case(self) -> "CommandRequest":
+    def allow_official_to_act_in_own_case(self) -> CommandRequest:
         """Return a copy of this request that skips the check against officials acting in their own case.
 
         An official needs this exception to declare a conflict of interest.
         """
         return replace(self, is_own_case_allowed=True)
 
-    def with_role(self, role: Role | None) -> "CommandRequest":
+    def with_role(self, role: Role | None) -> CommandRequest:
         """Return a copy of this command request in which the caller must act in the given role.
 
         The role replaces the route's list of permitted roles. If `role` is None, return the request unchanged.

@@ -2,7 +2,7 @@
 
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from inspect import Parameter, Signature, isclass, signature
-from typing import Annotated, Any, Concatenate, Literal, TypeVar
+from typing import Annotated, Any, Concatenate, Literal
 
 from fastapi import APIRouter, params
 from pydantic import BaseModel
@@ -16,11 +16,10 @@ from shared.web.command_request import CommandRequest, command_request_for_roles
 from shared.web.commands import ActorContext
 
 CommandHandler = Callable[Concatenate[UnitOfWork, ActorContext, ...], Awaitable[str]]
-HandlerT = TypeVar("HandlerT", bound=CommandHandler)
 
 
 class CommandRouter(APIRouter):
-    def command(
+    def command[HandlerT: CommandHandler](
         self,
         path: str,
         summary: str,

@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager
 from contextvars import Context
-from typing import Generic, TypeVar
 
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.subscriptions.notify import wait_for_wakeup
@@ -15,10 +14,8 @@ POLL_SECONDS = 5.0
 """How often to look without a commit, because its notification may be lost and time may pass a deadline."""
 RETRY_DELAY_SECONDS = 0.5
 
-WatcherT = TypeVar("WatcherT")
 
-
-class LivePoller(Generic[WatcherT]):
+class LivePoller[WatcherT]:
     """Calls `check` after each commit while there are watchers. Commits during a check share the next one."""
 
     def __init__(self, store: EventStore, check: Callable[[], Awaitable[None]]) -> None:

@@ -13,7 +13,7 @@ from collections.abc import Awaitable, Callable, Coroutine, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from time import monotonic
-from typing import Any, ClassVar, Literal, Protocol, TypeVar
+from typing import Any, ClassVar, Literal, Protocol
 
 from asyncpg import UndefinedTableError
 from fastapi import WebSocket, WebSocketDisconnect
@@ -118,10 +118,6 @@ class WebSocketUpdateSource(Protocol):
         """Return the next frame, or None if there is none. It is called after `changed` and before a heartbeat."""
 
 
-FirstMessageT = TypeVar("FirstMessageT", bound=WebSocketLoginMessage)
-SourceT = TypeVar("SourceT", bound=WebSocketUpdateSource)
-
-
 async def without_a_socket() -> None:
     """Connect with a WebSocket; a plain HTTP request gets 426.
 
@@ -156,7 +152,9 @@ class LiveUpdateWebSocket:
     websocket: WebSocket
     settings: WebSocketTimingSettings
 
-    async def accept_and_authenticate(self, hello_model: type[FirstMessageT]) -> tuple[FirstMessageT, Caller] | None:
+    async def accept_and_authenticate[FirstMessageT: WebSocketLoginMessage](
+        self, hello_model: type[FirstMessageT]
+    ) -> tuple[FirstMessageT, Caller] | None:
         """Accept the connection and return the first message and its caller.
 
         Return None if the client left or was rejected.
@@ -168,7 +166,7 @@ class LiveUpdateWebSocket:
             return hello, require_human_user(await authenticate(self.websocket, hello.token))
         except WebSocketDisconnect:
             return None
-        except (ValidationError, TimeoutError, KeyError):  # KeyError: a binary frame instead of text
+        except ValidationError, TimeoutError, KeyError:  # KeyError: a binary frame instead of text
             field_names = ", ".join(
                 name if field.is_required() else f"{name}?" for name, field in hello_model.model_fields.items()
             )
@@ -228,7 +226,7 @@ class LiveUpdateWebSocket:
         try:
             async with asyncio.timeout(self.settings.close_seconds):
                 await self.websocket.close(code, reason)
-        except (TimeoutError, RuntimeError, WebSocketDisconnect):
+        except TimeoutError, RuntimeError, WebSocketDisconnect:
             return
 
     async def _enforce_revocations(
@@ -264,7 +262,7 @@ class LiveUpdateWebSocket:
             expiry.reschedule(_get_token_expiry_in_event_loop_time(renewed))
 
 
-async def stream_changes_over_websocket(
+async def stream_changes_over_websocket[SourceT: WebSocketUpdateSource](
     websocket: WebSocket,
     poller: LivePoller[SourceT],
     create_watcher: Callable[[WebSocketWatchMessage, Caller], SourceT],

@@ -8,7 +8,6 @@ known. Work in chunks is also checked before each chunk's cases are released.
 from collections.abc import Awaitable, Mapping
 from dataclasses import dataclass
 from functools import partial
-from typing import TypeVar
 from uuid import UUID
 
 from asyncpg import ReadOnlySQLTransactionError
@@ -20,7 +19,6 @@ from shared.identity.roles import AGENCY_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Forbidden, Refused
 
-ResultT = TypeVar("ResultT")
 ROLES_ALLOWED_IN_OWN_CASE = (Role.APPLICANT, Role.REPRESENTATIVE, Role.SYSTEM, Role.OPERATOR, *AGENCY_ROLES)
 """The roles in which a user may act in their own case, because these roles perform no official step.
 
@@ -39,7 +37,7 @@ class OfficialInOwnCaseGuard:
     path_params: Mapping[str, object]
     is_open_to_applicants: bool
 
-    async def run_handler(self, work: UnitOfWork, handler: Awaitable[ResultT]) -> ResultT:
+    async def run_handler[ResultT](self, work: UnitOfWork, handler: Awaitable[ResultT]) -> ResultT:
         """Run a command's handler. Raise OfficialIsPartyToCase if the caller acted as an official in their own case.
 
         This refusal replaces most others. Otherwise a party would be asked to correct or sign a command that they can
@@ -51,7 +49,7 @@ class OfficialInOwnCaseGuard:
             result = await handler
         except Forbidden:
             raise
-        except (Refused, ReadOnlySQLTransactionError):  # a dry run ends at its first write
+        except Refused, ReadOnlySQLTransactionError:  # a dry run ends at its first write
             await self._require_official_not_party_to_cases(
                 work,
                 [

@@ -52,7 +52,7 @@ class RequestContextMiddleware:
                 return await self.app(scope, receive, send)
             return await self._handle_http(scope, receive, _ResponseStatusRecorder(send, correlation))
 
-    async def _handle_http(self, scope: Scope, receive: Receive, send: "_ResponseStatusRecorder") -> None:
+    async def _handle_http(self, scope: Scope, receive: Receive, send: _ResponseStatusRecorder) -> None:
         with start_request_span(scope) as request_span:
             with _log_and_measure_request(scope, send, request_span):
                 await self._call_app_with_error_fallback(scope, receive, send)
@@ -60,7 +60,7 @@ class RequestContextMiddleware:
                 await add_application_number_from_url_to_span(request_span, scope, send.status)
 
     async def _call_app_with_error_fallback(
-        self, scope: Scope, receive: Receive, send: "_ResponseStatusRecorder"
+        self, scope: Scope, receive: Receive, send: _ResponseStatusRecorder
     ) -> None:
         try:
             await self.app(scope, receive, send)
@@ -77,7 +77,7 @@ def _get_service_name(scope: Scope) -> str | None:
 
 
 @contextmanager
-def _log_and_measure_request(scope: Scope, send: "_ResponseStatusRecorder", request_span: Span) -> Iterator[None]:
+def _log_and_measure_request(scope: Scope, send: _ResponseStatusRecorder, request_span: Span) -> Iterator[None]:
     """Time the request, and afterwards record its outcome in the log, the metrics and the span."""
     start = perf_counter()
     try:

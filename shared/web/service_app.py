@@ -57,9 +57,7 @@ def create_app(title: str, version: str, prefix: str, public_key: Ed25519PublicK
     app = FastAPI(
         title=title,
         version=version,
-        openapi_url=f"{prefix}/openapi.json",
-        docs_url=None,
-        redoc_url=None,
+        openapi_url=None,  # FastAPI's own routes would not state who may use them.
         redirect_slashes=False,
         telemetry={"tracing": False, "metrics": False, "logs": False},  # ours leave out the URLs
     )

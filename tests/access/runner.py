@@ -28,7 +28,7 @@ class LoggedAnswer(NamedTuple):
     answer: Answer
     access_log_entries: list[tuple[object, ...]]
 
-    def matches(self, other: "LoggedAnswer") -> bool:
+    def matches(self, other: LoggedAnswer) -> bool:
         return self._get_lasting_content() == other._get_lasting_content()
 
     def _get_lasting_content(self) -> object:

@@ -71,7 +71,7 @@ async def _copy_cases(postgres: EmbeddedPostgres, service: str, originals: list[
         await connection.execute(SELECT_ORIGINAL_EVENTS_SQL, originals[0])
         await connection.execute(format_copy_events_sql(service), *originals, copy_count)
         for table, names, types in await connection.fetch(LIST_READ_MODEL_COLUMNS_SQL):
-            columns = ", ".join(map(_copy_column, names, types))
+            columns = ", ".join(map(_copy_column, names, types, strict=True))
             await connection.execute(
                 f"insert into views.{table} select {columns} from views.{table} v, {CASES_AND_COPIES_SQL}"
                 " where v.subject = original.id",
@@ -90,7 +90,7 @@ def _copy_column(name: str, type_name: str) -> str:
     return "v.number || copy" if (name, type_name) == ("number", "text") else f'v."{name}"'
 
 
-async def connect_to_service(postgres: EmbeddedPostgres, service: str) -> "asyncpg.Connection[asyncpg.Record]":
+async def connect_to_service(postgres: EmbeddedPostgres, service: str) -> asyncpg.Connection[asyncpg.Record]:
     """Connect to a service's database as the administrator, with PostgreSQL's default planner settings."""
     settings = {"transaction_timeout": "0", "synchronous_commit": "off", "jit": "off"}
     return await asyncpg.connect(postgres.build_database_dsn(get_database_name(service)), server_settings=settings)

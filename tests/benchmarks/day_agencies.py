@@ -59,7 +59,7 @@ class Agencies:
         clients, before = [await reader.agency.log_in() for reader in self.readers], -1
         async with asyncio.timeout(CATCH_UP_TIMEOUT_SECONDS):
             while True:
-                await asyncio.gather(*map(FeedReader.read_to_end, self.readers, clients))
+                await asyncio.gather(*map(FeedReader.read_to_end, self.readers, clients, strict=True))
                 if before == (read := sum(reader.event_count for reader in self.readers)) <= len(self.receiver.hooks):
                     return read
                 before = read

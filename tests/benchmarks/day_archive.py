@@ -66,7 +66,7 @@ async def _copy_cases(postgres: EmbeddedPostgres, service: str, originals: list[
 
 
 async def _execute_despite_deadlocks(
-    connection: "asyncpg.Connection[asyncpg.Record]", statement: str, *values: int
+    connection: asyncpg.Connection[asyncpg.Record], statement: str, *values: int
 ) -> None:
     """A worker may update the same totals in another order."""
     while True:

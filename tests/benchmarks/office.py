@@ -48,7 +48,7 @@ class RunningOffice:
 
     pid: int
     meter: CpuMeter
-    intake: "asyncpg.Connection[asyncpg.Record]"
+    intake: asyncpg.Connection[asyncpg.Record]
     browsers: dict[str, httpx.AsyncClient]
 
     @property

@@ -64,7 +64,7 @@ SELECT_PLACEHOLDERS_SQL = f"""select
 from views.applications where provider = $1"""
 
 
-async def list_office_pages(intake: "asyncpg.Connection[asyncpg.Record]", provider: str) -> list[OfficePage]:
+async def list_office_pages(intake: asyncpg.Connection[asyncpg.Record], provider: str) -> list[OfficePage]:
     """Return the pages with their placeholders filled in. The installation must have only real cases, no copies."""
     [values] = await intake.fetch(SELECT_PLACEHOLDERS_SQL, provider)
     return [

@@ -51,7 +51,7 @@ class CpuMeter:
     idle_milliseconds_per_second: float
 
     @classmethod
-    async def calibrate(cls, pid: int) -> "CpuMeter":
+    async def calibrate(cls, pid: int) -> CpuMeter:
         """Take the lower of two samples, because work that follows the last command may still run in the first."""
         samples = []
         for _ in range(2):

@@ -72,7 +72,7 @@ class CaseTemplate:
         await connection.close()
 
     async def _clone_row(
-        self, connection: "asyncpg.Connection[asyncpg.Record]", row: EventRow, first: int, last: int
+        self, connection: asyncpg.Connection[asyncpg.Record], row: EventRow, first: int, last: int
     ) -> None:
         subject = self._to_sql_expression(row.subject) if row.subject else "null::text"
         statement = CLONE_EVENT_SQL.format(

@@ -24,7 +24,7 @@ from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column
 from reglament.http_server import bind_socket, serve_app
 from tests.benchmarks.postgres import server
 
-SECRET = "a secret of the benchmarks, long enough"
+SECRET = jwt.Key.load("a secret of the benchmarks, long enough", "HS256")
 STEPS = ("registration", "admission", "sitting", "roll-call", "discussion", "vote-1", "vote-2", "vote-3", "decision")
 STEP_TIME_LIMIT = timedelta(days=10)
 CASE_PAGE = Template(Path(__file__).with_name("table_page.html").read_text(), autoescape=True)
@@ -91,7 +91,7 @@ class Step(BaseModel):
 def authenticate_official(authorization: Annotated[str, Header()]) -> str:
     """Return the subject of the bearer token, or respond with 401."""
     try:
-        return str(jwt.decode(authorization.removeprefix("Bearer "), SECRET, algorithms=["HS256"])["sub"])
+        return str(jwt.decode(authorization.removeprefix("Bearer "), SECRET)["sub"])
     except jwt.InvalidTokenError as error:
         raise HTTPException(401) from error
 

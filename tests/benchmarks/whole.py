@@ -81,7 +81,7 @@ class Installation:
         self.http, self.home = http, home
         self.operator = Client(http, home.issue_operator_token())
 
-    async def prepare(self, bodies: int) -> "Installation":
+    async def prepare(self, bodies: int) -> Installation:
         self.accounts = await create_accounts(self.operator, DEMO_OFFICIALS, [PROVIDER])
         self.bodies = cycle([await self._create_body() for _ in range(bodies)])
         self.clerk, self.executor = (

@@ -144,7 +144,7 @@ class TestGetCalendar:
         assert get_calendar("Asia/Almaty") is ALMATY
 
     def test_calendar_version_names_data_revision_and_library_releases(self) -> None:
-        assert ALMATY.version == f"kz-2015.1+holidays.0.108+tzdata.{version('tzdata')}"
+        assert ALMATY.version == f"kz-2015.1+holidays.0.112+tzdata.{version('tzdata')}"
 
     def test_calendar_is_confirmed_from_2015_to_2026(self) -> None:
         first, last = date(2015, 1, 1), date(2026, 12, 31)

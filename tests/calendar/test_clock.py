@@ -1,7 +1,6 @@
 import asyncio
 from collections.abc import AsyncIterator
 from datetime import UTC, datetime, timedelta
-from typing import TypeAlias
 from uuid import uuid4
 
 import asyncpg
@@ -14,7 +13,7 @@ from shared.kernel.runtime.demonstration_clock import CURRENT_ACCOUNT, Demonstra
 START_TIME = datetime(2019, 11, 25, 3, tzinfo=UTC)
 MARCH_2019 = datetime(2019, 3, 20, 4, tzinfo=UTC)
 DAY = timedelta(days=1)
-Pool: TypeAlias = "asyncpg.Pool[asyncpg.Record]"
+type Pool = asyncpg.Pool[asyncpg.Record]
 
 
 @pytest.fixture

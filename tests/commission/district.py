@@ -82,7 +82,7 @@ class District:
     def payments_path(self) -> str:
         return f"/payments/{self.code}"
 
-    async def set_up(self) -> "District":
+    async def set_up(self) -> District:
         self.office.clock.at = APPROVED_AT
         self.office.grants[EXECUTOR] = (AccountRoleGrant(role=Role.EXECUTOR, provider=self.code),)
         self.office.grants[HEAD] = tuple(

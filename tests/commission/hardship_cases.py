@@ -34,7 +34,7 @@ class HardshipCase:
     published: PublishedEdition
 
     @classmethod
-    async def register(cls, office: CommissionDriver, published: PublishedEdition) -> "HardshipCase":
+    async def register(cls, office: CommissionDriver, published: PublishedEdition) -> HardshipCase:
         """Give the edition a provider that no other test of the file uses."""
         provider = Provider(office, published)
         provider.set_clock("2026-03-02 10:10")
@@ -107,7 +107,7 @@ class HardshipCase:
         )
         await self.office.deliver_event("notification", case.subject, notice, case.person)
 
-    async def receive_successor(self, at: str) -> "HardshipCase":
+    async def receive_successor(self, at: str) -> HardshipCase:
         """Deliver the registration of the case that replaces this one after a complaint."""
         self.move_clock(at)
         return HardshipCase(self.office, await deliver_successor(self.office, await self.load()), self.published)

@@ -52,7 +52,7 @@ class PeopleList:
     @classmethod
     async def register(
         cls, office: CommissionDriver, provider: str, *names: str, edition: PublishedEdition | None = None
-    ) -> "PeopleList":
+    ) -> PeopleList:
         """Register a list that grants five MCI (monthly calculation index) to each person for 9 May 2016."""
         published, application = edition or load_memorial_days_edition(), uuid4()
         intake_event = intake.EditionPublished(

@@ -35,7 +35,7 @@ class DecidedSitting:
     def __init__(self, office: CommissionDriver) -> None:
         self.office = office
 
-    async def set_up(self) -> "DecidedSitting":
+    async def set_up(self) -> DecidedSitting:
         self.first, self.second = (
             await self.office.create_admitted_application(),
             await self.office.create_admitted_application(),

@@ -56,7 +56,7 @@ class TestSignatureVerification:
             corrupted[offset] ^= 4
             try:
                 signer_iin = verify_cms_signature(TEXT, bytes(corrupted), issuers, NOW).certificate_holder.iin
-            except (SignatureDoesNotMatchText, CertificateIssuerNotTrusted):
+            except SignatureDoesNotMatchText, CertificateIssuerNotTrusted:
                 continue
             assert signer_iin == IIN
 

@@ -73,7 +73,7 @@ class StackProcess:
         )
 
     @property
-    def databases(self) -> "Settings | AdministratorAccess":
+    def databases(self) -> Settings | AdministratorAccess:
         if "POSTGRES_HOST" in self.variables:
             return Settings.from_environment({**self.variables, "SECRETS": str(self.home / "secrets")})
         return AdministratorAccess(self.home)

@@ -68,19 +68,19 @@ class TestInvalidToken:
     def test_an_unsigned_token_is_refused(self) -> None:
         claims = jwt.decode(build_token(timedelta(minutes=5)), options={"verify_signature": False})
         with pytest.raises(TokenInvalid):
-            verify_token(PUBLIC_KEY, jwt.encode(claims, "", algorithm="none"))
+            verify_token(PUBLIC_KEY, jwt.encode(claims, None, algorithm="none"))
 
     def test_token_with_unknown_role_is_refused(self) -> None:
         claims = jwt.decode(build_token(timedelta(minutes=5)), options={"verify_signature": False})
         claims["grants"] = [{"role": "emperor"}]
         with pytest.raises(TokenInvalid):
-            verify_token(PUBLIC_KEY, jwt.encode(claims, KEY, algorithm="EdDSA"))
+            verify_token(PUBLIC_KEY, jwt.encode(claims, jwt.Key.load(KEY, "EdDSA")))
 
     def test_token_without_expiry_is_refused(self) -> None:
         claims = jwt.decode(build_token(timedelta(minutes=5)), options={"verify_signature": False})
         del claims["exp"]
         with pytest.raises(TokenInvalid):
-            verify_token(PUBLIC_KEY, jwt.encode(claims, KEY, algorithm="EdDSA"))
+            verify_token(PUBLIC_KEY, jwt.encode(claims, jwt.Key.load(KEY, "EdDSA")))
 
 
 class TestCallerRoles:

@@ -78,7 +78,7 @@ class IntakeClient:
 
     @classmethod
     @asynccontextmanager
-    async def connect(cls, app: FastAPI, node: ServiceNode) -> AsyncIterator["IntakeClient"]:
+    async def connect(cls, app: FastAPI, node: ServiceNode) -> AsyncIterator[IntakeClient]:
         """Yield a client that reaches this app and, below its own prefix, the agencies' API of the same node."""
         key = app.state.authenticator.key
         get_agencies_app = cache(lambda: build_with_borrowed_routes(create_agencies_app, node, key, app.state.secret))

@@ -59,13 +59,13 @@ class OnlineApplicant:
 
     # -- an application
 
-    async def start_draft(self, procedure: str = IDEAS_PROCEDURE) -> "OnlineApplicant":
+    async def start_draft(self, procedure: str = IDEAS_PROCEDURE) -> OnlineApplicant:
         if not self.token:
             await self.log_in_as_caller()
         self.draft = (await self.post_ok("/drafts", {"procedure": procedure}))["id"]
         return self
 
-    async def fill_draft(self, **overrides: Any) -> "OnlineApplicant":
+    async def fill_draft(self, **overrides: Any) -> OnlineApplicant:
         """Fill in all required sections of the draft."""
         await self.post_ok("own-data", APPLICANT_DETAILS | overrides.get("own", {}))
         await self.post_ok("project", {"project": PROJECT | overrides.get("project", {})})

@@ -43,7 +43,7 @@ class RunningCase:
     @classmethod
     async def register(
         cls, counter: IntakeClient, published: PublishedEdition, at: str = "2026-03-02 10:10", **package: Any
-    ) -> "RunningCase":
+    ) -> RunningCase:
         counter.node.clock.at = local_time(at)  # type: ignore[attr-defined]
         body = package_body(procedure=published.edition.code, receipt=local_time(at).isoformat(), **package)
         response = await counter.post("/applications", body, provider=published.edition.procedure.provider.code)
@@ -51,7 +51,7 @@ class RunningCase:
         return await cls.open(counter, response.json()["id"])
 
     @classmethod
-    async def open(cls, counter: IntakeClient, application: str) -> "RunningCase":
+    async def open(cls, counter: IntakeClient, application: str) -> RunningCase:
         registered = (await read_case(counter, application)).registered
         return cls(counter, application, registered.applicant.account, registered.provider)
 
@@ -88,7 +88,7 @@ class RunningCase:
         files = {"file": ("scan.pdf", make_sample_scan_pdf("a letter"), "application/pdf")}
         return str((await self.clerk.command(f"{self.path}/documents", files=files))["id"])
 
-    async def cancel_refusal(self, at: str) -> "RunningCase":
+    async def cancel_refusal(self, at: str) -> RunningCase:
         """Cancel the refusal unasked, and return the successor."""
         self.move_clock(at)
         cancelled = await self.head.command(f"{self.path}/cancellation", {"reason": "Табыс екі рет есептелген."})

@@ -244,7 +244,7 @@ class CommandCheckingDriver(ExampleCaseDriver):
 
     async def _attempt_command(
         self, person: FormFiller, command: Json, discarded: list[EventAppendBatch]
-    ) -> "AttemptResult":
+    ) -> AttemptResult:
         """Send a command with its required fields and then with all fields, until it changes something.
 
         The last attempt uses the last choice and no defaults, because the others may already be the current values.

@@ -27,7 +27,7 @@ class Call:
     stage: DemoEnvironment
 
     @classmethod
-    async def open(cls, installation: Installation, published: PublishedEdition) -> "Call":
+    async def open(cls, installation: Installation, published: PublishedEdition) -> Call:
         return cls(installation, await prepare_stage(installation, published))
 
     async def apply(self, day: int = 2, **project: str) -> Chain:

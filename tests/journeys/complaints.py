@@ -23,7 +23,7 @@ class ContestedCase:
     head: Client
 
     @classmethod
-    async def of(cls, installation: Installation, driver: StepwiseDriver) -> "ContestedCase":
+    async def of(cls, installation: Installation, driver: StepwiseDriver) -> ContestedCase:
         await installation.wait_until_consistent(driver.application)
         officials = [await driver.stage.get_client(handle) for handle in ("clerk", "executor", "head")]
         return cls(installation, driver, await driver.get_applicant_client(), *officials)

@@ -64,11 +64,11 @@ class ApplicationDriver:
     number: str
     id: str = ""
     account: str = ""
-    sitting: "SittingDriver | None" = None
+    sitting: SittingDriver | None = None
 
     # -- intake
 
-    async def register(self, at: str = REGISTERED_AT, **overrides: Any) -> "ApplicationDriver":
+    async def register(self, at: str = REGISTERED_AT, **overrides: Any) -> ApplicationDriver:
         await self.installation.set_clock(at)
         self.id = (
             await self.installation.send_ok(
@@ -83,7 +83,7 @@ class ApplicationDriver:
         details: Json = await self.installation.get("executor", self.path)
         return details
 
-    async def admit(self, at: str = CHECKED_AT) -> "ApplicationDriver":
+    async def admit(self, at: str = CHECKED_AT) -> ApplicationDriver:
         await self.installation.set_clock(at)
         await self.installation.send_ok("executor", f"{self.path}/admission", {})
         return self
@@ -98,7 +98,7 @@ class ApplicationDriver:
 
     # -- notification
 
-    async def notify_applicant(self, at: str = NOTIFIED_AT) -> "ApplicationDriver":
+    async def notify_applicant(self, at: str = NOTIFIED_AT) -> ApplicationDriver:
         await self.installation.set_clock(at)
         await self.installation.send_ok("clerk", self.notices_path, {"channel": "paper"})
         return self
@@ -167,21 +167,21 @@ class SittingDriver:
     present: tuple[str, ...] = PRESENT_MEMBERS
     digest: str = ""
 
-    async def call_roll(self, present: Iterable[str] = PRESENT_MEMBERS, at: str = HELD_AT) -> "SittingDriver":
+    async def call_roll(self, present: Iterable[str] = PRESENT_MEMBERS, at: str = HELD_AT) -> SittingDriver:
         await self.installation.set_clock(at)
         self.present = tuple(present)
         request = {"present": [self.installation.get_account_id(m) for m in self.present]}
         await self.installation.send_ok("secretary", f"{self.path}/roll-call", request)
         return self
 
-    async def discuss(self, filing: ApplicationDriver | None = None) -> "SittingDriver":
+    async def discuss(self, filing: ApplicationDriver | None = None) -> SittingDriver:
         for each in [filing] if filing else self.applications:
             await self.installation.send_ok(
                 "secretary", f"{each.agenda_item_api_path}/note", {"note": "Жоба таныстырылды."}
             )
         return self
 
-    async def vote(self, votes: Mapping[str, str], filing: ApplicationDriver | None = None) -> "SittingDriver":
+    async def vote(self, votes: Mapping[str, str], filing: ApplicationDriver | None = None) -> SittingDriver:
         for each in [filing] if filing else self.applications:
             for member, choice in votes.items():
                 await self.installation.send_ok(member, f"{each.agenda_item_api_path}/votes", {"choice": choice})

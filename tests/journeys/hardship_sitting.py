@@ -97,7 +97,7 @@ class HardshipSitting:
     async def get(self, handle: str, path: str, **params: Any) -> Any:
         return await (await self.stage.get_client(handle)).get(path, **params)
 
-    async def convene(self, starts_at: str = HELD_AT) -> "HardshipSitting":
+    async def convene(self, starts_at: str = HELD_AT) -> HardshipSitting:
         """Convene the sitting, and set the clock to its start."""
         agenda = [case.application for case in self.cases]
         start = self.cases[0].parse_local_time(starts_at).isoformat()

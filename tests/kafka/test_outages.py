@@ -310,7 +310,7 @@ class Standby:
     cursors: list[tuple[str, int]]
 
     @classmethod
-    async def capture(cls, postgres: EmbeddedPostgres, store: EventStore) -> "Standby":
+    async def capture(cls, postgres: EmbeddedPostgres, store: EventStore) -> Standby:
         events = [row["id"] for row in await store.pool.fetch("select id from events")]
         cursors = await store.pool.fetch("select name, position from cursors")
         return cls(postgres, store, events, [tuple(row) for row in cursors])

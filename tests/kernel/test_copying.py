@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import AsyncIterator, Sequence
 from itertools import pairwise
-from typing import Any, TypeAlias
+from typing import Any
 from uuid import uuid4
 
 import asyncpg
@@ -37,7 +37,7 @@ CIPHER = DeadLetterCipher(b"the installation's secret")
 EIGHT_EVENTS = [build_foreign_event("abai", version) for version in range(1, 9)]
 ASSIGN_TRANSACTION_ID_SQL = "select pg_current_xact_id()"
 """Gives the transaction an id, as an insert that hit a conflict would."""
-Connection: TypeAlias = "asyncpg.Connection[asyncpg.Record]"
+type Connection = asyncpg.Connection[asyncpg.Record]
 COMPARED_COLUMNS = ("id", "stream", "version", "subject", "type", "data", "meta", "at")
 
 

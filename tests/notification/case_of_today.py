@@ -86,7 +86,7 @@ class CaseOfToday:
         done = self.case.build_step_completion_data(step, at=local_time(when), **details)
         self.add(CaseFact(happened_at=local_time(when), step=done), source)
 
-    def bring_to_decision(self, when: str = "2026-03-02 12:00") -> "CaseOfToday":
+    def bring_to_decision(self, when: str = "2026-03-02 12:00") -> CaseOfToday:
         for step in HARDSHIP_STEPS:
             kind = self.published.edition.procedure.steps[step][1].kind
             parts = {"sign-protocol": ("member",)} if step == "draw-protocol" else None
@@ -94,7 +94,7 @@ class CaseOfToday:
         self.complete("sign-protocol", when, outcome="signed", part="member")
         return self
 
-    def grant(self, when: str = "2026-03-10 12:00", *, under_policy: bool = True, **gives: Any) -> "CaseOfToday":
+    def grant(self, when: str = "2026-03-10 12:00", *, under_policy: bool = True, **gives: Any) -> CaseOfToday:
         """Grant 15 MCI, and tell the applicant at once."""
         at = local_time(when)
         one_sum = {"what": "low-income", "count": "15", "sum": "64875.00", "total": "64875.00"}

@@ -27,7 +27,7 @@ class FakeSmtpServer:
     quit_reply: str = "221 bye"
 
     @asynccontextmanager
-    async def open(self) -> AsyncIterator["FakeSmtpServer"]:
+    async def open(self) -> AsyncIterator[FakeSmtpServer]:
         async with await asyncio.start_server(self._serve, "127.0.0.1", 0, limit=MAX_EMAIL_BYTES) as server:
             self.port = server.sockets[0].getsockname()[1]
             yield self

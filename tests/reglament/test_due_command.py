@@ -47,7 +47,7 @@ class TestDueWithArguments:
         assert (result.returncode, result.stderr) == (0, b"")
 
     def test_due_rejects_an_unknown_language(self) -> None:
-        result = run_due("2019-09-02T12:50+06:00", "20m", "--lang", "de")
+        result = run_due("2019-09-02T12:50+06:00", "20m", "--lang", "de", COLUMNS="200")
         assert (result.returncode, "'kk', 'ru', 'en'" in result.stderr) == (2, True)
 
 

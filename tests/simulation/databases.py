@@ -18,7 +18,7 @@ class SavedDatabase:
     restores: int = 0
 
     @classmethod
-    async def save(cls, dsn: str) -> "SavedDatabase":
+    async def save(cls, dsn: str) -> SavedDatabase:
         connection = await asyncpg.connect(dsn, server_settings={"session_replication_role": "replica"})
         await connection.execute("create schema saved")
         statements = []

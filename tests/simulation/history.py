@@ -40,7 +40,7 @@ class History:
     violation: Violation | None = None
     stage: str = "moves"
 
-    async def play(self, choices: AsyncIterator[Choice], last_stage: str) -> "History":
+    async def play(self, choices: AsyncIterator[Choice], last_stage: str) -> History:
         system = self.player.world.office.system
         system.typesets_documents = last_stage in ("inspection", "restore")
         try:

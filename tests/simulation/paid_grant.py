@@ -30,7 +30,7 @@ class Grant:
     player: Player
 
     @classmethod
-    async def start(cls, office: Office, moves: list[Move]) -> "Grant":
+    async def start(cls, office: Office, moves: list[Move]) -> Grant:
         history = await replay(office, moves, "moves")
         assert (history.violation, history.moves) == (None, moves)
         return cls(history.player)

@@ -46,7 +46,7 @@ class AddedAgency:
     async def change(self, **settings: Any) -> None:
         await self.operator.command(self.management_path, settings, method="PATCH")
 
-    async def renew(self) -> "AddedAgency":
+    async def renew(self) -> AddedAgency:
         """Return the agency with its new secrets. This object keeps the former ones."""
         secrets = await self.operator.command(f"{self.management_path}/renewals")
         return AddedAgency(self.operator, self.name, secrets["client_secret"], secrets["hook_secret"])

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Callable
 from contextlib import AbstractAsyncContextManager, AsyncExitStack
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 
@@ -12,7 +12,6 @@ from tests.journeys.installation import Installation
 from tests.scheduling import FOLDERS_THAT_SHARE
 from tests.support.whole_system import run_installation
 
-T = TypeVar("T")
 RUNNING_BY_NAME = pytest.StashKey[dict[str, Any]]()
 HTTP_CONVENTIONS_FOLDER = "tests/journeys/api"
 
@@ -25,7 +24,7 @@ async def get_area_installation(
     return await keep_running(area, mode, lambda: run(tmp_path_factory.mktemp(area.name)))
 
 
-async def keep_running(area: pytest.Dir, name: str, run: Callable[[], AbstractAsyncContextManager[T]]) -> T:
+async def keep_running[T](area: pytest.Dir, name: str, run: Callable[[], AbstractAsyncContextManager[T]]) -> T:
     """Start something on first use. Pytest has no scope for a plain folder, so it is kept on the folder's node."""
     running = area.stash.setdefault(RUNNING_BY_NAME, {})
     if name not in running:

@@ -55,7 +55,7 @@ class Official:
     recovery_codes: list[str] = field(default_factory=list)
 
     @classmethod
-    async def create(cls, counter: IntakeClient, role: str = "head", provider: str | None = PROVIDER) -> "Official":
+    async def create(cls, counter: IntakeClient, role: str = "head", provider: str | None = PROVIDER) -> Official:
         number = new_iin()
         body = {
             "number": number,

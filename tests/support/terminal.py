@@ -1,7 +1,7 @@
 """Run a command in a pseudo-terminal and answer each prompt when it appears, as a person would."""
 
 import os
-import pty
+import subprocess
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
@@ -11,9 +11,10 @@ def run_in_terminal(command: Sequence[str | Path], answers: Mapping[str, str], h
 
     `answers` maps a word of each prompt to the reply, in prompt order.
     """
-    child, terminal = pty.fork()
-    if child == 0:
-        os.execve(command[0], [str(word) for word in command], {**os.environ, "REGLAMENT_HOME": str(home)})
+    terminal, childs_end = os.openpty()
+    streams = dict.fromkeys(("stdin", "stdout", "stderr"), childs_end)
+    child = subprocess.Popen(["setsid", "--ctty", *command], env={**os.environ, "REGLAMENT_HOME": str(home)}, **streams)
+    os.close(childs_end)
     output, pending_answers = "", list(answers.items())
     try:
         while chunk := os.read(terminal, 4096).decode():
@@ -24,5 +25,5 @@ def run_in_terminal(command: Sequence[str | Path], answers: Mapping[str, str], h
         pass
     finally:
         os.close(terminal)
-        os.waitpid(child, 0)
+        child.wait()
     return output

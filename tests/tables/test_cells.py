@@ -19,7 +19,7 @@ class TestAmounts:
     def test_numeric_cell_is_rounded_to_fifteen_digits_or_refused(self, cell: float) -> None:
         try:
             parsed = tenge(cell)
-        except (CellIsNotMoneyAmount, NumberLostDigitsInSpreadsheet):
+        except CellIsNotMoneyAmount, NumberLostDigitsInSpreadsheet:
             return
         assert parsed == Decimal(f"{cell:.15g}")
         assert abs(parsed - Decimal(repr(cell))) < Decimal("0.005")

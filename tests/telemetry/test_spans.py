@@ -234,6 +234,7 @@ class TestWithACollector:
         assert [span.trace for span in collected.spans] == [TRACE_ID] * count
         assert [(span.name, span.trace) for span in buffer.take_all()] == [("view", TRACE_ID), ("command", TRACE_ID)]
 
+    @pytest.mark.filterwarnings("ignore:This process .* is multi-threaded")  # The test's collector runs in a thread.
     def test_forked_child_has_a_single_thread(self) -> None:
         """A child with two threads could not enter a user namespace, which PostgreSQL needs when root starts it."""
         with run_collector() as collected, record_spans(collected.url):

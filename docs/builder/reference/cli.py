@@ -41,7 +41,7 @@ def _list_names(parameter: Any) -> list[str]:
 
 def _describe(parameter: Any) -> str:
     sentences = [parameter.help.removesuffix(".")] if parameter.help else []
-    if choices := getattr(parameter.type, "choices", None):
+    if choices := parameter.type_descriptor.choices:
         sentences.append(f"One of {format_codes(choices)}")
     if parameter.default and parameter.show_default:
         sentences.append(f"Default: `{parameter.default}`")

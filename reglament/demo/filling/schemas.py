@@ -42,7 +42,7 @@ class FillingResponse(BaseModel):
     problem: str | None = Field(description="Why the filling failed, if the API gave a reason")
 
     @classmethod
-    def from_filling(cls, filling: OfficeFillingStatus) -> "FillingResponse":
+    def from_filling(cls, filling: OfficeFillingStatus) -> FillingResponse:
         office, checkpoint = load_demo_office(), filling.checkpoint
         reached = checkpoint.done_until and office.edition.provider_calendar.to_local_date(checkpoint.done_until)
         return cls(
@@ -86,7 +86,7 @@ class DemoOfficeResponse(BaseModel):
     example_office: ExampleOfficeResponse | None = Field(description="Null if the filling is too small to have one")
 
     @classmethod
-    def from_filling(cls, filling: OfficeFillingStatus | None, language: Language) -> "DemoOfficeResponse":
+    def from_filling(cls, filling: OfficeFillingStatus | None, language: Language) -> DemoOfficeResponse:
         cases = filling.checkpoint.cases if filling else DEFAULT_SAMPLE_CASE_COUNT
         has_example_office = (
             filling.has_example_office if filling else bool(choose_sample_cases_and_competitions(cases))

@@ -122,7 +122,7 @@ class GrantStoryPlayback(ExampleCasePlayback):
     pause_factor: float = 1.75
 
     @classmethod
-    def create(cls, clock: DemonstrationClock, accounts: dict[str, str], language: Language) -> "GrantStoryPlayback":
+    def create(cls, clock: DemonstrationClock, accounts: dict[str, str], language: Language) -> GrantStoryPlayback:
         staff = load_staff_by_story()["grant"]
         return cls(
             load_all_editions()[staff.procedure],

@@ -75,7 +75,9 @@ def _withhold_objections(state: dict[str, Any]) -> dict[str, Any]:
     """
     if not (hearing := state.get("hearing")):
         return state
-    objections = [{**objection, "text": None, "scans": [], "answer": None} for objection in hearing["objections"]]
+    objections: list[dict[str, Any]] = [
+        {**objection, "text": None, "scans": [], "answer": None} for objection in hearing["objections"]
+    ]
     has_answers = objections and "refused" in (hearing["state"], state["status"]["code"])
     messages = [
         {**message, "text": message["title"]}

@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from typing import ClassVar, Generic, NamedTuple, TypeVar
+from typing import ClassVar, NamedTuple
 from uuid import UUID
 
 from opentelemetry.trace import get_current_span
@@ -37,9 +37,6 @@ RECHECK_DELAY = timedelta(minutes=1)
 TRACEPARENT_SQL = """select coalesce((select meta from events where id = $2),
   (select meta from events where subject = $1 order by position desc limit 1))::json ->> 'traceparent'"""
 """Selects the trace of the event that a message tells of, or else of the subject's latest event."""
-
-SettingsT = TypeVar("SettingsT")
-PendingT = TypeVar("PendingT", bound=PendingMessage)
 
 
 async def run_delivery_loop(
@@ -74,7 +71,7 @@ class AttemptOutcome(NamedTuple):
 
 
 @dataclass(frozen=True)
-class PendingMessageSender(ABC, Generic[SettingsT, PendingT]):
+class PendingMessageSender[SettingsT, PendingT: PendingMessage](ABC):
     """Sends a channel's messages that are due at `now`. `not_before` remembers until when each can be skipped."""
 
     channel: ClassVar[DeliveryChannel]

@@ -98,7 +98,7 @@ class SmtpConnection:
         self._connection = connection
 
     @classmethod
-    async def connect(cls, settings: MailSettings) -> "SmtpConnection":
+    async def connect(cls, settings: MailSettings) -> SmtpConnection:
         """Connect and log in to the mail server. Raise MailServerUnavailable on failure."""
         try:
             return cls(await asyncio.to_thread(_open_connection, settings))

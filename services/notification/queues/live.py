@@ -55,7 +55,7 @@ WEBSOCKET_MESSAGE_TYPES = (
 class WorkQueueWatcher:
     """One client's live view of a work queue. `version` is None until it has been read for the current token."""
 
-    queues: "LiveWorkQueues"
+    queues: LiveWorkQueues
     hello: WebSocketWatchMessage
     caller: Caller
     party_keys: Sequence[str] = ()

@@ -74,7 +74,7 @@ def _parse_json_web_key_set(text: str) -> Mapping[str, object]:
     try:
         key_set = json.loads(text)
         json.dumps(key_set, allow_nan=False, ensure_ascii=False).encode()
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return {}
     return key_set if isinstance(key_set, dict) else {}
 

@@ -1,7 +1,6 @@
 """Public pages that verify a document, either by the code printed on it or by uploading its file."""
 
 from collections.abc import Awaitable, Callable
-from typing import TypeVar
 
 from starlette.datastructures import UploadFile
 from starlette.responses import Response
@@ -10,7 +9,6 @@ from services.portal.api_client import ApiError
 from services.portal.visit import PortalRequestContext
 from shared.texts.pasted_numbers import extract_document_code
 
-ResultT = TypeVar("ResultT")
 DOCUMENT_ISSUING_SERVICES = ("commission", "intake", "notification", "expertise")
 MAX_VERIFICATION_CODE_LENGTH = 100
 
@@ -66,7 +64,7 @@ async def _download_document(visit: PortalRequestContext, code: str) -> Response
     )
 
 
-async def _fetch_from_issuing_service(fetch: Callable[[str], Awaitable[ResultT]]) -> ResultT:
+async def _fetch_from_issuing_service[ResultT](fetch: Callable[[str], Awaitable[ResultT]]) -> ResultT:
     """Call `fetch` with each service's name until one succeeds, and return that result.
 
     A verification code does not say which service issued the document. Raises ApiError if no service has it.

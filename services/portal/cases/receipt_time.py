@@ -44,7 +44,7 @@ def choose_registration_time(
         received, today = (
             datetime.fromisoformat(at or "").astimezone(zone).date() for at in (body.get("receipt"), visit.api.now)
         )
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return {}  # The receipt is now, or the API will say what is wrong with it.
     if received >= today:
         return {}

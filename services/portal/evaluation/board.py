@@ -56,7 +56,7 @@ class BoardBody(BaseModel):
     def list_steps(self, parts: Iterable[str]) -> list[str | None]:
         return [self.sheets[part].awaits if part in self.sheets else NOT_BEGUN for part in parts]
 
-    def keep_sheets(self, is_wanted: Callable[[BoardSheet], bool]) -> "BoardBody":
+    def keep_sheets(self, is_wanted: Callable[[BoardSheet], bool]) -> BoardBody:
         return self.model_copy(update={"sheets": {part: s for part, s in self.sheets.items() if is_wanted(s)}})
 
 

@@ -1,7 +1,6 @@
 """The page that shows one evaluation of a state body, with its scores, objections and available commands."""
 
 import asyncio
-from typing import TypeVar
 
 from starlette.responses import Response
 
@@ -11,7 +10,6 @@ from services.portal.visit import PortalRequestContext
 
 SCORING_API_PATH = "/api/scoring/v1"
 EVALUATION_SHEET_FILE_FORMATS = ("pdf", "xlsx")
-ItemT = TypeVar("ItemT")
 
 MAX_INCOMPLETE_ORGANISATIONS_SHOWN = 4
 """How many organisations with missing data are named on the evaluation's page."""
@@ -22,7 +20,7 @@ async def fetch_evaluation_sheet_titles(visit: PortalRequestContext) -> dict[str
     return {part["const"]: part for part in await visit.api.read("/api/scoring/v1/parts")}
 
 
-def paginate(visit: PortalRequestContext, items: list[ItemT], size: int) -> tuple[list[ItemT], str | None]:
+def paginate[ItemT](visit: PortalRequestContext, items: list[ItemT], size: int) -> tuple[list[ItemT], str | None]:
     """Return the requested page of items and the offset of the next page, if there is one."""
     offsets = {str(offset): offset for offset in range(0, len(items), size)}
     first = offsets.get(visit.request.query_params.get("from", ""), 0)

@@ -38,7 +38,7 @@ class Guide:
 def load_guide(language: str, name: str) -> Guide:
     heading, _, text = (GUIDES_DIR / language / f"{name}.md").read_text(encoding="utf-8").partition("\n")
     introduction, *parts = SECTION_START_PATTERN.split(text)
-    sections = map(GuideSection, parts[::3], parts[1::3], map(_render_markdown, parts[2::3]))
+    sections = map(GuideSection, parts[::3], parts[1::3], map(_render_markdown, parts[2::3]), strict=True)
     return Guide(heading.removeprefix("# "), _render_markdown(introduction), tuple(sections))
 
 

@@ -48,7 +48,7 @@ class SittingResultsInput:
     seal: str = ""
 
     @classmethod
-    def for_new_form(cls, sitting: SittingResponse) -> "SittingResultsInput":
+    def for_new_form(cls, sitting: SittingResponse) -> SittingResultsInput:
         """Return the form's initial values: all members are present, and each item shows its current proposal."""
         values = {f"present.{member}": "yes" for member in sitting["composition"]["members"]}
         for item in sitting["items"]:
@@ -58,7 +58,7 @@ class SittingResultsInput:
         return cls(values)
 
     @classmethod
-    def from_submitted(cls, submitted: Mapping[str, object]) -> "SittingResultsInput":
+    def from_submitted(cls, submitted: Mapping[str, object]) -> SittingResultsInput:
         """Create the input from a submitted results form.
 
         Empty and default values are dropped, so that the preview or login page has fewer hidden inputs to carry.

@@ -85,10 +85,10 @@ class Objection(BaseModel):
     def upheld(self) -> bool:
         return self.answer is not None and self.answer.upheld
 
-    def without_scan(self, digest: str, reason: str) -> "Objection":
+    def without_scan(self, digest: str, reason: str) -> Objection:
         scans = tuple(scan for scan in self.scans if scan != digest)
         return self.model_copy(update={"scans": scans, "removal_reasons": (*self.removal_reasons, reason)})
 
-    def is_duplicate_of(self, other: "Objection") -> bool:
+    def is_duplicate_of(self, other: Objection) -> bool:
         """Return True if both objections have the same content and dispute the same evaluation sheet."""
         return self.model_copy(update={"number": other.number, "at": other.at, "answer": other.answer}) == other

@@ -122,7 +122,7 @@ async def track_import_progress(
     try:
         yield tracker
         stage = Stage.DONE
-    except (Refused, TableHasInvalidRows):
+    except Refused, TableHasInvalidRows:
         stage = Stage.REFUSED if tracker.stage is Stage.CHECKING else stage
         raise
     finally:

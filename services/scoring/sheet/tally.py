@@ -66,7 +66,7 @@ class RowResultCounts:
     assumed: int = 0
 
     @classmethod
-    def from_counts(cls, lines: Iterable[CriterionResultCount]) -> "RowResultCounts":
+    def from_counts(cls, lines: Iterable[CriterionResultCount]) -> RowResultCounts:
         counts: Counter[tuple[CriterionResult, CriterionResult | None]] = Counter()
         assumed = 0
         for line in lines:
@@ -74,7 +74,7 @@ class RowResultCounts:
             assumed += line.assumed
         return cls(counts, assumed)
 
-    def replace_verdict(self, old: OrganisationVerdict, new: OrganisationVerdict) -> "RowResultCounts":
+    def replace_verdict(self, old: OrganisationVerdict, new: OrganisationVerdict) -> RowResultCounts:
         """Return the updated counts after one organisation's result changes from `old` to `new`."""
         counts = Counter(self.counts)
         counts[old.standing, old.before] -= 1

@@ -4,7 +4,6 @@ Only the service currently responsible for the case does this, and only if the p
 """
 
 from datetime import datetime
-from typing import TypeVar
 
 from shared.calendar.term import Term
 from shared.case import refusals
@@ -15,8 +14,6 @@ from shared.contracts.personal import Personal
 from shared.identity.tokens import Caller
 from shared.procedure.display_names import format_time_limit
 from shared.procedure.time_limit_changes import CaseSuspensionRule, DeadlineExtensionRule
-
-DeadlineChangeRuleT = TypeVar("DeadlineChangeRuleT", CaseSuspensionRule, DeadlineExtensionRule)
 
 
 def suspend_case(case: Case, caller: Caller, until: datetime, reason: str, at: datetime) -> CaseSuspended:
@@ -89,7 +86,9 @@ def extend_time_limit(case: Case, caller: Caller, action: str, term: Term, reaso
     )
 
 
-def _require_rule_allowing_deadline_change(rule: DeadlineChangeRuleT | None, rule_name: str) -> DeadlineChangeRuleT:
+def _require_rule_allowing_deadline_change[DeadlineChangeRuleT: (CaseSuspensionRule, DeadlineExtensionRule)](
+    rule: DeadlineChangeRuleT | None, rule_name: str
+) -> DeadlineChangeRuleT:
     if rule is None:
         raise refusals.OperationNotAllowedByProcedure(what=rule_name)
     return rule

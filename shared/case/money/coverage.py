@@ -38,7 +38,7 @@ class Coverage:
     entitled: frozenset[Slot] = frozenset()
     held: frozenset[Slot] = frozenset()
 
-    def select_barred(self, own: "Coverage", rules: BenefitRules) -> set[Slot]:
+    def select_barred(self, own: Coverage, rules: BenefitRules) -> set[Slot]:
         """Return what another grant cannot gain under its `rules`.
 
         That grant keeps what is its `own`. Both hold a slot if, for example, the repayment that freed it is cancelled.

@@ -171,14 +171,14 @@ class CaseAccessScope:
     is_contract_open: bool = False
 
     @classmethod
-    def from_registration(cls, case: Case) -> "CaseAccessScope":
+    def from_registration(cls, case: Case) -> CaseAccessScope:
         """Build the part of the scope that never changes. It is enough for the payments and the bank accounts."""
         steps = case.procedure.steps.values()
         payers = [(step.role, case.get_step_office(step)) for _, step in steps if step.kind == PAY_STEP_KIND]
         return cls(case.registered.provider, payers=payers)
 
     @classmethod
-    def from_case(cls, case: Case) -> "CaseAccessScope":
+    def from_case(cls, case: Case) -> CaseAccessScope:
         """Build the scope from a case's events.
 
         The caller sets `invited_members` and `is_contract_open` if it needs them.

@@ -6,7 +6,7 @@ An event does not contain its id, time or actor. The unit of work stores these n
 import json
 from collections.abc import Callable, Iterable, Mapping
 from datetime import UTC, datetime
-from typing import Any, ClassVar, TypeVar, cast
+from typing import Any, ClassVar, cast
 from uuid import UUID
 
 from eventsourcing.domain import BaseAggregate, CanInitAggregate, CanMutateAggregate
@@ -93,9 +93,6 @@ class Aggregate(BaseAggregate[str]):
         return [application] if (application := vars(self).get("application")) else []
 
 
-AggregateT = TypeVar("AggregateT", bound=Aggregate)
-
-
 class EventRegistry:
     """Maps domain event classes to their stored names. The names are not import paths, so the classes can move."""
 
@@ -115,7 +112,9 @@ class EventRegistry:
             getattr(cls, f"upcast_v{old_version}_v{old_version + 1}")(fields)
         return cls.model_validate({**fields, **envelope}, context=keys)
 
-    def replay(self, cls: type[AggregateT], rows: Iterable[EventRow], keys: KeyRing | None = None) -> AggregateT:
+    def replay[AggregateT: Aggregate](
+        self, cls: type[AggregateT], rows: Iterable[EventRow], keys: KeyRing | None = None
+    ) -> AggregateT:
         """Rebuild an aggregate from the rows of its stream. Without `keys`, its encrypted fields read as erased."""
         events = (
             self.deserialize_event(
@@ -132,7 +131,7 @@ class EventRegistry:
         return aggregate
 
 
-def replay_events(
+def replay_events[AggregateT: Aggregate](
     _: type[AggregateT], events: Iterable[DomainEvent], snapshot: Aggregate | None = None
 ) -> AggregateT | None:
     """Rebuild an aggregate from its events and an optional `snapshot`. Return None if there is neither."""

@@ -12,15 +12,14 @@ from contextvars import ContextVar
 from functools import cache
 from threading import Thread
 from time import sleep
-from typing import Any, NamedTuple, TypeVar, cast
+from typing import Any, NamedTuple, cast
 from uuid import UUID
 
-from shared.kernel.commands.aggregate import Aggregate, AggregateT, DomainEvent, replay_events
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent, replay_events
 from shared.kernel.commands.snapshot import AggregateSnapshot
 from shared.kernel.store.event_store import EventRow, NewEventRow
 from shared.kernel.store.vault import KeyRing, find_person_ids_in_encrypted_values
 
-EventT = TypeVar("EventT")
 CACHE_ROTATION_INTERVAL_SECONDS = 30.0
 """How often unused entries are removed from the event and aggregate cache.
 
@@ -62,7 +61,7 @@ _current_cache_generation = dict[UUID | str, Any]()
 _previous_cache_generation = dict[UUID | str, Any]()
 
 
-def get_cached_or_parse_event(row: EventRow, keys: KeyRing | None, validate: Callable[[], EventT]) -> EventT:
+def get_cached_or_parse_event[EventT](row: EventRow, keys: KeyRing | None, validate: Callable[[], EventT]) -> EventT:
     """Return the row's event from the cache, or build it with `validate`. The event is shared, so do not modify it."""
     if BYPASS_CACHE.get():
         return validate()
@@ -77,7 +76,7 @@ def get_cached_or_parse_event(row: EventRow, keys: KeyRing | None, validate: Cal
     return cast("EventT", cached.event)
 
 
-def get_cached_or_build(cache_key: str, events: Mapping[UUID, object], build: Callable[[], EventT]) -> EventT:
+def get_cached_or_build[EventT](cache_key: str, events: Mapping[UUID, object], build: Callable[[], EventT]) -> EventT:
     """Return what was last built from exactly these parsed events, or build it. It is shared, so do not modify it.
 
     Only a caller with the right keys gets an event's cached object, so comparing identities also checks the keys.
@@ -109,7 +108,7 @@ def get_cached_snapshot(stream: str) -> AggregateSnapshot | None:
     return cast("AggregateSnapshot | None", _get_cache_entry(stream))
 
 
-def replay_aggregate_using_snapshot_cache(
+def replay_aggregate_using_snapshot_cache[AggregateT: Aggregate](
     cls: type[AggregateT],
     snapshot: AggregateSnapshot | None,
     rows: Sequence[EventRow],

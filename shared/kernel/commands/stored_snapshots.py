@@ -107,7 +107,7 @@ class SnapshotStore:
     code_digest: str = ""
 
     @classmethod
-    def for_package(cls, package: str, *schemas: SnapshotSchema) -> "SnapshotStore":
+    def for_package(cls, package: str, *schemas: SnapshotSchema) -> SnapshotStore:
         """Call this at the start, because an upgrade may replace the files while the old release runs."""
         return cls({schema.kind: schema for schema in schemas}, _compute_code_digest(package, "shared"))
 

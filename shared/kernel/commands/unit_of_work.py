@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import partial
 from itertools import chain
-from typing import Any, Protocol, TypeVar, cast
+from typing import Any, Protocol, cast
 from uuid import UUID, uuid4
 
 from pydantic_core import from_json
@@ -45,9 +45,6 @@ from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.refusal import NotFound
 from shared.telemetry.spans import cache_application_numbers_from_events, is_exporting_spans, link_event_spans
 from shared.telemetry.tracing import current_traceparent
-
-AggregateT = TypeVar("AggregateT", bound=Aggregate)
-IntegrationEventT = TypeVar("IntegrationEventT", bound=PublicFact)
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,7 +81,7 @@ class EventObserver(Protocol):
 
     def add_event(self, event_id: UUID, version: int, event: PublicFact) -> None: ...
 
-    def copy(self) -> "EventObserver": ...
+    def copy(self) -> EventObserver: ...
 
 
 EventTranslator = Callable[[DomainEvent, Any, "UnitOfWork"], Iterable[tuple[str, PublicFact]]]
@@ -154,7 +151,7 @@ class UnitOfWork:
 
     # -- reading
 
-    async def find_aggregate(self, cls: type[AggregateT], stream: str) -> AggregateT | None:
+    async def find_aggregate[AggregateT: Aggregate](self, cls: type[AggregateT], stream: str) -> AggregateT | None:
         """Return the aggregate of this stream, or None if the stream has no events."""
         if self.is_bulk:
             await give_way(self.item_count)
@@ -177,7 +174,7 @@ class UnitOfWork:
         self._aggregates[stream] = aggregate
         return aggregate
 
-    async def load_aggregate(self, cls: type[AggregateT], stream: str) -> AggregateT:
+    async def load_aggregate[AggregateT: Aggregate](self, cls: type[AggregateT], stream: str) -> AggregateT:
         """Return the aggregate of this stream. Raises NotFound if the stream has no events."""
         if (aggregate := await self.find_aggregate(cls, stream)) is None:
             raise NotFound
@@ -342,7 +339,9 @@ class UnitOfWork:
             id_: row for id_, row in self._rows_for_tracing.items() if row.subject in self.loaded_subjects
         }
 
-    def parse_event(self, cls: type[IntegrationEventT], row: EventRow) -> IntegrationEventT:
+    def parse_event[IntegrationEventT: PublicFact](
+        self, cls: type[IntegrationEventT], row: EventRow
+    ) -> IntegrationEventT:
         """Parse an integration event, and decrypt its personal fields if the vault has the keys."""
         return cache.get_cached_or_parse_event(
             row, self._keys, lambda: cls.model_validate_json(row.data, context=self._keys)
@@ -392,7 +391,7 @@ class UnitOfWork:
     def key_ring(self) -> KeyRing:
         return self._keys
 
-    def begin_rehearsal(self) -> "UnitOfWork":
+    def begin_rehearsal(self) -> UnitOfWork:
         """Return a unit of work for trying a handler. It sees what this one has saved, and must not be committed."""
         changed = {row.stream for row in chain(self._rows_before_rehearsal, self.pending_rows)}
         return UnitOfWork(

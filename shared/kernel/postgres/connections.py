@@ -6,15 +6,12 @@ Why: docs/decisions/0024-disable-sequential-scans.md
 """
 
 from functools import partial
-from typing import TypeVar
 
 import asyncpg
 
 from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.postgres.watchdog import open_watched_connection
 from shared.kernel.postgres.watched_connection import WatchedConnection
-
-RecordT = TypeVar("RecordT", bound=asyncpg.Record)
 
 QUERY_TIMEOUT_SECONDS = 60.0
 """How long to wait for a query's response. The watchdog ends a dead connection much sooner, once the server is back."""
@@ -46,7 +43,7 @@ ALLOW_SEQSCAN_SQL = "set local enable_seqscan = on"
 """Allows sequential scans in the current transaction, for queries that read a whole table."""
 
 
-async def open_pool(
+async def open_pool[RecordT: asyncpg.Record](
     dsn: str, size: int, record_class: type[RecordT], **settings: str
 ) -> DatabaseConnectionPool[RecordT]:
     """Open a connection pool. The first connection is made at once, so an unreachable server raises here."""

@@ -8,21 +8,18 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from time import monotonic
 from types import TracebackType
-from typing import Any, Generic, TypeAlias, TypeVar, cast
+from typing import Any, cast
 
 import asyncpg
 
 from shared.kernel.postgres.watched_connection import CONNECTION_ERRORS, WatchedConnection
-
-RecordT = TypeVar("RecordT", bound=asyncpg.Record)
-ErrorT = TypeVar("ErrorT", bound=BaseException)
 
 MAX_IDLE_SECONDS = 300.0
 WAIT_BEFORE_GROWING_SECONDS = 0.03
 """A connection in use is usually back sooner than a new one is opened and has planned its statements."""
 
 
-class DatabaseConnectionPool(Generic[RecordT]):
+class DatabaseConnectionPool[RecordT: asyncpg.Record]:
     """A pool of up to `size` connections, opened on demand.
 
     A connection is closed if it was lost or its user was interrupted. `disk_full_signal` is set whenever the server
@@ -39,7 +36,7 @@ class DatabaseConnectionPool(Generic[RecordT]):
         self._closing, self._is_terminated = False, False
         self.disk_full_signal = asyncio.Event()
 
-    def acquire(self) -> "_ConnectionLease[RecordT]":
+    def acquire(self) -> _ConnectionLease[RecordT]:
         """Return an async context manager that lends a connection for exclusive use."""
         return _ConnectionLease(self)
 
@@ -149,15 +146,15 @@ class DatabaseConnectionPool(Generic[RecordT]):
         close_task.add_done_callback(self._close_tasks.discard)
 
 
-DbPool: TypeAlias = DatabaseConnectionPool[Any]
+type DbPool = DatabaseConnectionPool[Any]
 """A connection pool with any record class."""
-DbConnection: TypeAlias = "asyncpg.Connection[Any]"
+type DbConnection = asyncpg.Connection[Any]
 """One connection with any record class. Use it where statements must share a transaction."""
-DbPoolOrConnection: TypeAlias = "DbPool | DbConnection"
+type DbPoolOrConnection = DbPool | DbConnection
 """A pool or a connection, for a function that only runs single statements."""
 
 
-class _ConnectionLease(Generic[RecordT]):
+class _ConnectionLease[RecordT: asyncpg.Record]:
     """A context manager that takes a connection from the pool and returns it afterwards."""
 
     __slots__ = ("connection", "pool")
@@ -165,7 +162,7 @@ class _ConnectionLease(Generic[RecordT]):
     def __init__(self, pool: DatabaseConnectionPool[RecordT]) -> None:
         self.pool = pool
 
-    async def __aenter__(self) -> "asyncpg.Connection[RecordT]":
+    async def __aenter__(self) -> asyncpg.Connection[RecordT]:
         self.connection = await self.pool.checkout_connection()
         return cast("asyncpg.Connection[RecordT]", self.connection)
 
@@ -173,7 +170,9 @@ class _ConnectionLease(Generic[RecordT]):
         self.pool.release_connection(self.connection, error)
 
 
-def find_error_in_cause_chain(error: BaseException | None, error_class: type[ErrorT]) -> ErrorT | None:
+def find_error_in_cause_chain[ErrorT: BaseException](
+    error: BaseException | None, error_class: type[ErrorT]
+) -> ErrorT | None:
     """Return the first exception of this class in an error's chain of causes, starting with the error itself.
 
     A server that stops for lack of space also drops the connection, and asyncpg then raises that as the error.
@@ -198,6 +197,6 @@ def _is_connection_reusable_after_error(error: BaseException | None) -> bool:
     )
 
 
-async def _close_connection_quietly(connection: "asyncpg.Connection[Any]") -> None:
+async def _close_connection_quietly(connection: asyncpg.Connection[Any]) -> None:
     with suppress(*CONNECTION_ERRORS):
         await connection.close()

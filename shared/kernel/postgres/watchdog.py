@@ -172,14 +172,14 @@ def _remember_abandoned_session(dsn: str, session: ServerSession) -> None:
     _get_watchdog().remember_abandoned_session(dsn, session)
 
 
-async def _open_inspection_connection(dsn: str) -> "asyncpg.Connection[asyncpg.Record]":
+async def _open_inspection_connection(dsn: str) -> asyncpg.Connection[asyncpg.Record]:
     return await asyncpg.connect(
         dsn, command_timeout=INSPECTION_QUERY_TIMEOUT_SECONDS, server_settings=INSPECTION_SESSION_SETTINGS
     )
 
 
 async def _find_dead_connections(
-    inspector: "asyncpg.Connection[asyncpg.Record]", overdue: list[WatchedConnection]
+    inspector: asyncpg.Connection[asyncpg.Record], overdue: list[WatchedConnection]
 ) -> list[WatchedConnection]:
     """Return the connections with an overdue query that are dead: the server is not running it, and no data is moving.
 
@@ -194,7 +194,7 @@ async def _find_dead_connections(
 
 
 async def _observe_stalled_connections(
-    inspector: "asyncpg.Connection[asyncpg.Record]", connections: list[WatchedConnection]
+    inspector: asyncpg.Connection[asyncpg.Record], connections: list[WatchedConnection]
 ) -> dict[WatchedConnection, object]:
     """Find the connections that await a response although their server session is idle or gone.
 

@@ -57,7 +57,7 @@ def _wrap_to_track_waiting_time(method: Callable[..., Coroutine[Any, Any, Any]])
     """Wrap a method of asyncpg's connection to record when the connection began waiting for the server."""
 
     @wraps(method)
-    async def call_and_track_waiting_time(self: "WatchedConnection", *args: Any, **kwargs: Any) -> Any:
+    async def call_and_track_waiting_time(self: WatchedConnection, *args: Any, **kwargs: Any) -> Any:
         while self.ping and self.ping is not asyncio.current_task():
             await asyncio.wait([self.ping])
         if self.waiting_since is not None:  # asyncpg calls its own public methods, for example to look up a type

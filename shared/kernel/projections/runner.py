@@ -94,7 +94,7 @@ class _ReadModelChange:
     holds: list[EventHoldBackRequest] = field(default_factory=list)
     checkpoint_version: str | None = None
 
-    def add_shortcuts(self, taken: Shortcuts) -> "_ReadModelChange":
+    def add_shortcuts(self, taken: Shortcuts) -> _ReadModelChange:
         return replace(
             self,
             deleted_subjects=[*self.deleted_subjects, *taken.rows_by_subject],

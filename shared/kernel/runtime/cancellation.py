@@ -22,7 +22,7 @@ def raise_if_cancelled() -> None:
         raise asyncio.CancelledError
 
 
-async def cancel_and_wait(*tasks: "asyncio.Future[Any]") -> list[Any]:
+async def cancel_and_wait(*tasks: asyncio.Future[Any]) -> list[Any]:
     """Cancel the tasks, wait for them to end, and return their results or errors.
 
     A library can swallow a cancellation. A task that is still running is therefore cancelled again, after a delay that

@@ -5,15 +5,11 @@ Under load, many commands read at the same moment, and a query's fixed cost is h
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
-from typing import Generic, TypeVar
 
 from asyncpg import DataError
 
-ReadRequestT = TypeVar("ReadRequestT")
-ReadResultT = TypeVar("ReadResultT")
 
-
-class ReadBatcher(Generic[ReadRequestT, ReadResultT]):
+class ReadBatcher[ReadRequestT, ReadResultT]:
     """Combines concurrent read requests into one call of `fetch`. Each caller picks its own part of the result.
 
     A caller that is alone normally reads at once. If the previous batch had several callers, it first lets other

@@ -258,7 +258,7 @@ class EventStore:
         self._append_timer = EVENT_APPEND_SECONDS_HISTOGRAM.labels(service)
         self.group_commit = GroupCommit(self._commit_batches_together)
 
-    async def open(self, **settings: str) -> "EventStore":
+    async def open(self, **settings: str) -> EventStore:
         default_settings = {"search_path": "public, views", "application_name": self.service}
         self.pool = await open_pool(self.dsn, self.pool_size, EventRow, **default_settings, **settings)
         return self

@@ -9,9 +9,6 @@ Why: docs/decisions/0035-delay-commits-under-load.md
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from time import monotonic
-from typing import Generic, TypeVar
-
-WriteItemT = TypeVar("WriteItemT")
 
 MAX_WRITES_PER_COMMIT = 200
 """The maximum number of writes in one commit."""
@@ -24,7 +21,7 @@ SLOW_COMMAND_THRESHOLD_SECONDS = 0.1
 """A commit does not wait for a command that has been running longer than this."""
 
 
-class GroupCommit(Generic[WriteItemT]):
+class GroupCommit[WriteItemT]:
     """Queues writes and commits them in groups.
 
     `commit` writes one group and returns an error or None for each item.
@@ -43,7 +40,7 @@ class GroupCommit(Generic[WriteItemT]):
     def mark_command_finished(self, command: object) -> None:
         self._running_commands.pop(command, None)
 
-    def write(self, item: WriteItemT) -> "asyncio.Future[None]":
+    def write(self, item: WriteItemT) -> asyncio.Future[None]:
         """Queue an item and return a future for its commit. The item is committed even if the caller stops waiting."""
         future: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self._queue.append((item, future))
@@ -78,7 +75,7 @@ class GroupCommit(Generic[WriteItemT]):
             await asyncio.sleep(0.001)
 
 
-def _resolve_future(future: "asyncio.Future[None]", error: Exception | None) -> None:
+def _resolve_future(future: asyncio.Future[None], error: Exception | None) -> None:
     if not future.done() and error:
         future.set_exception(error)
     elif not future.done():

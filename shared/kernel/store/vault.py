@@ -76,7 +76,7 @@ class KeyRing:
         self._keys = keys
         self._last_cipher: tuple[bytes, AESGCM] | None = None
 
-    def __reduce__(self) -> tuple[type["KeyRing"], tuple[dict[UUID, bytes]]]:
+    def __reduce__(self) -> tuple[type[KeyRing], tuple[dict[UUID, bytes]]]:
         """A cipher cannot be pickled or copied."""
         return KeyRing, (self._keys,)
 
@@ -137,18 +137,18 @@ class KeyRing:
     def person_ids(self) -> Set[UUID]:
         return self._keys.keys()
 
-    def select_keys_for_persons(self, persons: Iterable[UUID]) -> "KeyRing":
+    def select_keys_for_persons(self, persons: Iterable[UUID]) -> KeyRing:
         """Return a new key ring with only these persons' encryption keys.
 
         Persons whose key is not in this ring are skipped.
         """
         return KeyRing({person: key for person in persons if (key := self._keys.get(person))})
 
-    def contains_all_keys_of(self, other: "KeyRing") -> bool:
+    def contains_all_keys_of(self, other: KeyRing) -> bool:
         """Return True if this key ring contains every key of the other."""
         return other._keys.items() <= self._keys.items()
 
-    def merge(self, other: "KeyRing") -> "KeyRing":
+    def merge(self, other: KeyRing) -> KeyRing:
         return KeyRing({**self._keys, **other._keys})
 
 

@@ -26,7 +26,7 @@ def replace_undecodable_records() -> None:
 def _next_record_or_placeholder(records: PartitionRecords) -> ConsumerRecord:
     try:
         return unpatched_next_kafka_record(records)
-    except (StopIteration, KafkaError):  # a bad checksum or a missing codec may be temporary, so it is not skipped
+    except StopIteration, KafkaError:  # a bad checksum or a missing codec may be temporary, so it is not skipped
         raise
     except Exception:
         # The error has ended the iterator. aiokafka fetches the rest again, starting at `next_fetch_offset`.

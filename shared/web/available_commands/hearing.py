@@ -37,7 +37,7 @@ class RefusalAnnouncementCommands(NamedTuple):
     again: CandidateCommand
     departing: CandidateCommand | None = None
 
-    def select_for(self, refusal: CandidateCommand) -> "RefusalAnnouncementCommands":
+    def select_for(self, refusal: CandidateCommand) -> RefusalAnnouncementCommands:
         """A refusal that departs from the calculation is announced with the head's reasons, also when it is repeated."""
         is_departing = refusal.name == DEPARTING_REFUSAL_COMMAND
         return self._replace(first=self.departing, again=self.departing) if self.departing and is_departing else self

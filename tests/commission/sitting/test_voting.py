@@ -120,7 +120,7 @@ def test_abstentions_never_change_the_outcome(
 
 @given(VOTES, CHAIRS, st.randoms(use_true_random=False))
 def test_the_order_of_votes_never_matters(
-    votes: dict[UUID, MemberVoteChoice], chair: UUID | None, random: "Callable[..., object]"
+    votes: dict[UUID, MemberVoteChoice], chair: UUID | None, random: Callable[..., object]
 ) -> None:
     shuffled = list(votes.items())
     random.shuffle(shuffled)  # type: ignore[attr-defined]

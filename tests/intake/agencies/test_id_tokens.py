@@ -117,7 +117,9 @@ def test_rsa_key_takes_any_rsa_algorithm_unless_it_names_one() -> None:
 
 
 @pytest.mark.parametrize(
-    ("algorithm", "key"), [("none", None), ("HS256", PROVIDER.key_set["keys"][0]["x"])], ids=["none", "HS256"]
+    ("algorithm", "key"),
+    [("none", None), ("HS256", jwt.Key.load(PROVIDER.key_set["keys"][0]["x"], "HS256"))],
+    ids=["none", "HS256"],
 )
 def test_refuses_unsigned_and_symmetric_tokens(algorithm: str, key: Any) -> None:
     claims = jwt.decode(PROVIDER.issue_id_token(IIN), options={"verify_signature": False})

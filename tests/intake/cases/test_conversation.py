@@ -29,7 +29,7 @@ class CaseWithScan:
         self.url, self.account = f"/applications/{self.id}", UUID(application["applicant"]["account"])
 
     @classmethod
-    async def register(cls, counter: IntakeClient, plan_sheets: int = 20, **overrides: Any) -> "CaseWithScan":
+    async def register(cls, counter: IntakeClient, plan_sheets: int = 20, **overrides: Any) -> CaseWithScan:
         digest = (await counter.upload(CARD)).json()["id"]
         others = [d for d in package_body()["documents"] if d["code"] not in ("identity", "business-plan")]
         documents = [{"code": "identity", "digest": digest}, {"code": "business-plan", "sheets": plan_sheets}, *others]

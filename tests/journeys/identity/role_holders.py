@@ -22,7 +22,7 @@ class Official:
     account: str
 
     @classmethod
-    async def create(cls, installation: Installation, *grants: dict[str, str]) -> "Official":
+    async def create(cls, installation: Installation, *grants: dict[str, str]) -> Official:
         number = installation.new_iin()
         body = {"number": number, "name": "Дана Ермекова", "password": DEMO_PASSWORD, "grants": grants}
         return cls(installation, number, (await installation.operator.command(f"{INTAKE}/accounts", body))["id"])

@@ -72,7 +72,7 @@ class Server:
         key.chmod(0o600)
         shutil.chown(key, self.data.stat().st_uid)
 
-    def copy_from(self, primary: "Server") -> None:
+    def copy_from(self, primary: Server) -> None:
         assert self._launch("pg_basebackup", f"--dbname={primary.dsn}", "--checkpoint=fast").wait() == 0
 
     async def start(self, **settings: str) -> None:
@@ -80,7 +80,7 @@ class Server:
         self._process = self._launch("postgres", *options)
         await eventually(self._is_ready)
 
-    async def follow(self, primary: "Server") -> None:
+    async def follow(self, primary: Server) -> None:
         (self.data / "standby.signal").touch()
         await self.start(primary_conninfo=primary.dsn)
         await eventually(lambda: primary.query(HAS_SYNCHRONOUS_STANDBY_SQL))

@@ -16,7 +16,7 @@ class FakeKannel:
     requests: list[dict[str, str]] = field(default_factory=list)
 
     @asynccontextmanager
-    async def open(self) -> AsyncIterator["FakeKannel"]:
+    async def open(self) -> AsyncIterator[FakeKannel]:
         async with await asyncio.start_server(self._answer, "127.0.0.1", 0) as server:
             self.url = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}/cgi-bin/sendsms"
             yield self

@@ -22,7 +22,7 @@ class FakeProvider:
     _writers: list[asyncio.StreamWriter] = field(default_factory=list)
 
     @asynccontextmanager
-    async def open(self) -> AsyncIterator["FakeProvider"]:
+    async def open(self) -> AsyncIterator[FakeProvider]:
         async with await asyncio.start_server(self._serve, "127.0.0.1", 2775):
             try:
                 yield self

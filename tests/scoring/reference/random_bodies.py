@@ -42,7 +42,7 @@ class Probabilities:
     young: float
 
     @classmethod
-    def choose(cls, rng: Random) -> "Probabilities":
+    def choose(cls, rng: Random) -> Probabilities:
         absent, contradicted = rng.choice([(0, 0), (0, 0), (0, 0), (0.02, 0), (0, 0.02), (0.2, 0.1)])
         return cls(
             rng.choice([0, 0.05, 0.3, 0.9]), absent, contradicted, rng.choice([0, 0.2]),

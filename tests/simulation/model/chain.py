@@ -29,10 +29,10 @@ REFUND = date.max
 
 class Change(NamedTuple):
     since: date
-    before: "Decision"
-    after: "Decision"
+    before: Decision
+    after: Decision
 
-    def is_reversed_by(self, later: "Change") -> bool:
+    def is_reversed_by(self, later: Change) -> bool:
         """An ordinary recalculation from the same month undoes a reduction if it brings back the answers and the sums."""
         is_family_back = not self.before.get_family(self.since).find_edits(later.after.get_family(self.since))
         return (
@@ -405,7 +405,7 @@ class Chain:
         if owes_refund and self.write_offs[case, number][self.refund_slot]:
             self.refund_write_offs.add((case, number))
 
-    def let_write_offs_lapse(self, before: "Chain") -> None:
+    def let_write_offs_lapse(self, before: Chain) -> None:
         """A write-off forgives only the excess that there was before a change, or that a mistake may have hidden."""
         needed = before._take_back(before.unconfirmed).forgivable
         slots = (self.excess - self.given_up) - (before.excess - before.given_up)
@@ -431,7 +431,7 @@ class Chain:
         returned[self.refund_slot] += returned.pop(REFUND, ZERO)
         return returned
 
-    def _take_back(self, raised: Counter[date]) -> "Chain":
+    def _take_back(self, raised: Counter[date]) -> Chain:
         unraised = [replace(decision, sums=self.granted - raised) for decision in self.decisions[-1:]]
         return replace(self, decisions=[*self.decisions[:-1], *unraised])
 

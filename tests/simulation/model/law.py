@@ -106,13 +106,13 @@ class Family:
             cells[person, "income"] = Fraction(self.answers.get(f"household.{row}.income", 0))
         return cells
 
-    def find_edits(self, new: "Family") -> Cells:
+    def find_edits(self, new: Family) -> Cells:
         """None removes a cell."""
         before = self.cells
         after = new.cells
         return {key: after.get(key) for key in before | after if before.get(key) != after.get(key)}
 
-    def edit(self, edits: Cells) -> "Family":
+    def edit(self, edits: Cells) -> Family:
         cells = self.cells | edits
         people = tuple(person for (person, column), value in cells.items() if column == "is_member" and value)
         answers = {
@@ -123,15 +123,15 @@ class Family:
         }
         return Family(people, answers)
 
-    def leave_out(self, people: set[str]) -> "Family":
+    def leave_out(self, people: set[str]) -> Family:
         return self.edit({(person, "is_member"): None for person in people})
 
-    def find_lacking_edits(self, old: "Family", new: "Family") -> Cells:
+    def find_lacking_edits(self, old: Family, new: Family) -> Cells:
         """Return the edits from `old` to `new` of the values that this family still has."""
         edits = {key: value for key, value in old.find_edits(new).items() if self.cells.get(key) == old.cells.get(key)}
         return self.find_edits(self.edit(edits))
 
-    def take_back(self, edits: Cells, before: "Family") -> "Family":
+    def take_back(self, edits: Cells, before: Family) -> Family:
         """A cell that has been changed again stays."""
         restored = {key: before.cells.get(key) for key, value in edits.items() if self.cells.get(key) == value}
         return self.edit({key: value for key, value in restored.items() if value is not None or key[1] == "is_member"})

@@ -2,7 +2,6 @@
 
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
-from typing import Generic, TypeVar
 
 from services.commission.benefits.confirmation.domain import ConfirmationKind, ConfirmationRequest
 from services.commission.benefits.confirmation.schemas import ConfirmationLineResponse
@@ -12,7 +11,6 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.web.commands import STORED_INPUT_VALIDATION_CONTEXT, ActorContext, Command
 
-QueuedCommandT = TypeVar("QueuedCommandT", bound=Command | None)
 QueuedCommandDetails = dict[str, object]
 """What the second official checks. The keys are the codes of the labels in the `confirm-request` form."""
 PayeePage = tuple[list[ConfirmationLineResponse], int]
@@ -20,7 +18,7 @@ PayeePage = tuple[list[ConfirmationLineResponse], int]
 
 
 @dataclass(frozen=True, kw_only=True)
-class Confirmable(Generic[QueuedCommandT]):
+class Confirmable[QueuedCommandT: Command | None]:
     """All that differs between the kinds of request.
 
     - `command`: the model of the request's stored body, if it has one.

@@ -146,7 +146,7 @@ class ConfirmationRequest(Aggregate):
     def list_applications(self) -> list[UUID]:
         return [self.proposal.application] if self.proposal.application else []
 
-    def is_duplicate_of(self, older: "ConfirmationRequest") -> bool:
+    def is_duplicate_of(self, older: ConfirmationRequest) -> bool:
         """Return whether this queued command duplicates `older`, and so replaces it. Both must have the same target."""
         return self.proposal.kind not in COMMAND_KINDS_DEDUPLICATED_BY_PAYLOAD or self.command == older.command
 

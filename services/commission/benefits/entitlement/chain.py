@@ -185,7 +185,7 @@ def _find_successor_id(link: ChainLink) -> UUID | None:
 async def _find_link(work: UnitOfWork, application: UUID) -> ChainLink | None:
     try:
         return ChainLink(await load_case(work, application), await _find_entitlement(work, application))
-    except (UnknownApplication, EventDependencyMissing):
+    except UnknownApplication, EventDependencyMissing:
         return None
 
 

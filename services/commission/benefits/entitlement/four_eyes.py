@@ -4,7 +4,6 @@ A command that stops a benefit is never queued. It sends no money anywhere, and 
 """
 
 from collections.abc import Awaitable, Callable
-from typing import TypeVar
 from uuid import UUID, uuid4
 
 from services.commission.benefits.confirmation.confirmable import Confirmable
@@ -34,13 +33,12 @@ from shared.contracts.people import part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext, Command
 
-CommandT = TypeVar("CommandT", bound=Command)
 ORDERS_PAID_SINCE_REQUEST_SQL = """select data::json ->> 'order' as path from events
   where stream = $1 and type = 'payment-outcomes.reported' and data::json ->> 'outcome' = 'paid'
     and position > (select position from events where stream = $2 and version = 1)"""
 
 
-async def run_or_queue_on_entitlement(
+async def run_or_queue_on_entitlement[CommandT: Command](
     work: UnitOfWork, acting: ActorContext, confirmable: Confirmable[CommandT], key: UUID, command: CommandT
 ) -> str:
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
@@ -53,13 +51,15 @@ async def run_or_queue_on_entitlement(
     return str(key)
 
 
-def run_on_entitlement(
+def run_on_entitlement[CommandT: Command](
     handler: Callable[[UnitOfWork, ActorContext, UUID, CommandT], Awaitable[str]],
 ) -> Callable[[UnitOfWork, ActorContext, ConfirmationRequest, CommandT], Awaitable[str]]:
     return lambda work, acting, request, command: handler(work, acting, request.entitlement, command)
 
 
-async def _pin_command(work: UnitOfWork, case: Case, entitlement: Entitlement, command: CommandT) -> CommandT:
+async def _pin_command[CommandT: Command](
+    work: UnitOfWork, case: Case, entitlement: Entitlement, command: CommandT
+) -> CommandT:
     """Fill in the day, payment and sum that a command means now, so that it means the same when it is confirmed."""
     fields: dict[str, object] = {}
     if isinstance(command, commands.RecordPaymentReturnedByBank | commands.RecordOverpaymentRepayment):
@@ -76,7 +76,7 @@ async def _pin_command(work: UnitOfWork, case: Case, entitlement: Entitlement, c
     return command.model_copy(update=fields)
 
 
-def build_entitlement_request(
+def build_entitlement_request[CommandT: Command](
     work: UnitOfWork,
     confirmable: Confirmable[CommandT],
     author: UUID,

@@ -3,13 +3,10 @@
 from collections.abc import Iterable, Mapping
 from datetime import date
 from decimal import Decimal
-from typing import TypeVar
 
 ZERO = Decimal(0)
 
 MonthlySums = Mapping[date, Decimal]
-Period = TypeVar("Period", date, str)
-"""A month, or the stream id of a yearly budget."""
 
 
 def total(sums: MonthlySums) -> Decimal:
@@ -27,7 +24,9 @@ def add(*parts: MonthlySums) -> dict[date, Decimal]:
     return group_by_month(pair for part in parts for pair in part.items())
 
 
-def deduct(sums: Mapping[Period, Decimal], taken: Mapping[Period, Decimal]) -> dict[Period, Decimal]:
+def deduct[Period: (date, str)](
+    sums: Mapping[Period, Decimal], taken: Mapping[Period, Decimal]
+) -> dict[Period, Decimal]:
     """No sum falls below zero."""
     return {period: rest for period, amount in sums.items() if (rest := amount - taken.get(period, ZERO)) > 0}
 
@@ -36,7 +35,9 @@ def cap(sums: MonthlySums, limits: MonthlySums) -> dict[date, Decimal]:
     return {month: part for month, amount in sums.items() if (part := min(amount, limits.get(month, ZERO))) > 0}
 
 
-def take(sums: Mapping[Period, Decimal], amount: Decimal, *, latest_first: bool = False) -> dict[Period, Decimal]:
+def take[Period: (date, str)](
+    sums: Mapping[Period, Decimal], amount: Decimal, *, latest_first: bool = False
+) -> dict[Period, Decimal]:
     """Return the part of `sums` that adds up to `amount`, or all of them if they are less."""
     taken = {}
     for period in sorted(sums, reverse=latest_first):

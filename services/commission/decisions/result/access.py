@@ -1,6 +1,6 @@
 """Loads an application's result documents and checks who may work on them or read them."""
 
-from typing import Annotated, TypeVar
+from typing import Annotated
 from uuid import UUID
 
 from fastapi import Depends
@@ -25,8 +25,6 @@ from shared.identity.tokens import Caller, CallerLacksRoleInCommissionOrCouncil
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.access import allow_roles
 
-CaseEventBodyT = TypeVar("CaseEventBodyT", bound=CaseFact)
-
 ROLES_THAT_HANDLE_RESULT_DOCUMENTS = (*PROVIDER_OFFICIAL_ROLES, Role.SECRETARY)
 """The roles that prepare, sign, register or issue result documents in at least one procedure.
 
@@ -46,7 +44,9 @@ async def load_result_documents(work: UnitOfWork, application: UUID) -> ResultDo
     return result
 
 
-def get_latest_case_event_or_raise(case: Case, event_type: type[CaseEventBodyT]) -> CaseEventBodyT:
+def get_latest_case_event_or_raise[CaseEventBodyT: CaseFact](
+    case: Case, event_type: type[CaseEventBodyT]
+) -> CaseEventBodyT:
     """Return the case's latest event of this type. Raises ResultDocumentsNotReady if there is none."""
     latest = case.get_latest_event(event_type)
     if latest is None:

@@ -63,7 +63,7 @@ class AnswerHistory:
         self._starts: list[date] = []
         self._expected: dict[date, dict[FactKey, _Expected]] = {month: {} for month in months}
 
-    def inherit(self, earlier: "AnswerHistory", final: Mapping[date, Facts]) -> None:
+    def inherit(self, earlier: AnswerHistory, final: Mapping[date, Facts]) -> None:
         """Expect what the cancelled case had changed since its decision. `final` holds its facts by month.
 
         If an answer was corrected for the whole benefit, and the successor found yet another value, that one stands.

@@ -7,7 +7,6 @@ from services.commission.benefits.confirmation.confirmable import Confirmable
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import run_or_queue
 from services.commission.benefits.confirmation.refusals import ConfirmationOutdated
-from services.commission.benefits.entitlement.four_eyes import CommandT
 from services.commission.contract.account import build_confirmation_request
 from services.commission.payments.contract.commands import WriteOffContractDebt
 from services.commission.payments.contract.money import find_contract_money
@@ -17,7 +16,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext, Command
 
 
-async def run_or_queue_on_contract(
+async def run_or_queue_on_contract[CommandT: Command](
     work: UnitOfWork, acting: ActorContext, confirmable: Confirmable[CommandT], application: UUID, command: CommandT
 ) -> str:
     case = await load_case(work, application)
@@ -26,13 +25,13 @@ async def run_or_queue_on_contract(
     return case.subject
 
 
-def run_on_contract(
+def run_on_contract[CommandT: Command](
     handler: Callable[[UnitOfWork, ActorContext, UUID, CommandT], Awaitable[str]],
 ) -> Callable[[UnitOfWork, ActorContext, ConfirmationRequest, CommandT], Awaitable[str]]:
     return lambda work, acting, request, command: handler(work, acting, request.application, command)
 
 
-async def build_contract_request(
+async def build_contract_request[CommandT: Command](
     work: UnitOfWork, confirmable: Confirmable[CommandT], author: UUID, case: Case, command: CommandT
 ) -> ConfirmationRequest:
     """Build the request. It replaces a waiting one of its kind about the same order or entry, or an equal repayment."""

@@ -71,7 +71,7 @@ def _post_payment(step: Step, funds: list[EventRow], editions: Mapping[str, Publ
     if len(funds) > 1 and {month.year for month in event.sums} != {fund["fund_year"]}:
         return None
     day = editions[last["edition"]].edition.provider_calendar.to_local_date(event.at)
-    fields = _describe(step, last) | {"day": day, "payment": last["payment"] + 1}
+    fields: dict[str, Any] = _describe(step, last) | {"day": day, "payment": last["payment"] + 1}
     return build_entry(step, "sent", Fund(fund["fund_year"], fund["is_fund_budgeted"]), total(event.sums), **fields)
 
 

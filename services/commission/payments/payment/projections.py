@@ -166,7 +166,7 @@ class PaymentConditions(NamedTuple):
     pay_by: dict[str, Any] | None
 
     @classmethod
-    def from_case(cls, case: Case) -> "PaymentConditions":
+    def from_case(cls, case: Case) -> PaymentConditions:
         return cls(is_overpayment_debt_disputed(case), build_payment_deadline_response_fields(case, list))
 
     @property

@@ -47,7 +47,7 @@ def _validate_url(text: str) -> str:
     try:
         url = httpx.URL(text)
         host = url.host
-    except (httpx.InvalidURL, ValueError):
+    except httpx.InvalidURL, ValueError:
         raise InvalidAgencyUrl from None
     is_protected = url.scheme == "https" or (url.scheme == "http" and _is_loopback_host(host))
     is_well_formed = HOST_PATTERN.fullmatch(url.raw_host) and text.isprintable() and not {" ", "#"}.intersection(text)

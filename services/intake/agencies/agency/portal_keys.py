@@ -49,6 +49,6 @@ def _is_usable_signing_key(members: dict[str, Any]) -> bool:
         return False
     try:
         key = parse_public_key(members).key
-    except (jwt.PyJWTError, ValueError, KeyError, NotImplementedError):  # the last is PyJWT's answer to `alg: none`
+    except jwt.PyJWTError, ValueError, KeyError, NotImplementedError:  # the last is PyJWT's answer to `alg: none`
         return False
     return not isinstance(key, RSAPublicKey) or key.key_size >= MIN_RSA_KEY_BITS

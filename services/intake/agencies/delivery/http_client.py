@@ -142,7 +142,7 @@ class _Connection(asyncio.Protocol):
         self._received_bytes += len(data)
         try:
             self._parser.feed_data(data)
-        except (httptools.HttpParserError, httptools.HttpParserUpgrade):
+        except httptools.HttpParserError, httptools.HttpParserUpgrade:
             # The parser is stricter than common clients, for example about a repeated header. The status still counts.
             self._is_invalid, self._status = True, self._status or self._status_in_first_line
         if self._is_invalid or self._received_bytes > MAX_RESPONSE_BYTES:

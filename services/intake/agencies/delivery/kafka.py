@@ -39,7 +39,7 @@ class KafkaTransport:
     def is_paused(self, _agency: Agency, /) -> bool:
         return False
 
-    def create_sender(self, address: str) -> "KafkaSender":
+    def create_sender(self, address: str) -> KafkaSender:
         return KafkaSender(self.cluster, address)
 
 

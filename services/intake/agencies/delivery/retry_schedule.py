@@ -36,6 +36,6 @@ def parse_retry_after(header: str, now: datetime) -> float | None:
     try:
         moment = parsedate_to_datetime(header)
         seconds = (moment.replace(tzinfo=moment.tzinfo or UTC) - now).total_seconds()
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
     return seconds if seconds > 0 else None

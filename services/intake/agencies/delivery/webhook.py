@@ -56,7 +56,7 @@ class WebhookTransport:
     def is_paused(self, agency: Agency) -> bool:
         return agency.is_hook_paused
 
-    def create_sender(self, address: str) -> "WebhookSender":
+    def create_sender(self, address: str) -> WebhookSender:
         return WebhookSender(self.node, self.secret, address)
 
 

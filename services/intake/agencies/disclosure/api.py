@@ -162,7 +162,7 @@ async def _load_case_readable_by_agency(request: Request, agency: Agency, applic
     work = await get_service_node(request).begin_unit_of_work()
     try:
         case = await load_case(work, application)
-    except (UnknownApplication, EventDependencyMissing):
+    except UnknownApplication, EventDependencyMissing:
         raise NotFound from None
     if not agency.covers_procedure(case.registered.procedure):
         raise NotFound

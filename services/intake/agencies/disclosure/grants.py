@@ -38,7 +38,7 @@ class Grant:
     status: Standing | None = None
 
     @classmethod
-    def from_benefit(cls, gives: Giving, status: Standing | None) -> "Grant":
+    def from_benefit(cls, gives: Giving, status: Standing | None) -> Grant:
         """Build a grant that lasts until the last day that its payments cover.
 
         Each payment covers the months until the next one would be due, and a single payment covers its own month.

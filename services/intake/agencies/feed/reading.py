@@ -78,7 +78,7 @@ async def read_feed_rows(
     """Read one page of the feed's rows. If `with_sums` is true, also load the keys that decrypt their sums of money."""
     try:
         rows = await node.store.pool.fetch(SELECT_PAGE_SQL, list(channels), *after, limit)
-    except (UndefinedTableError, UndefinedColumnError):  # the worker has yet to create this release's tables
+    except UndefinedTableError, UndefinedColumnError:  # the worker has yet to create this release's tables
         rows = []
     if not rows:
         return FeedRows(channels, after, after, False, [], KeyRing({}))

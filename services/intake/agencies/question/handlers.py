@@ -112,7 +112,7 @@ async def _load_case_readable_by_agency(work: UnitOfWork, agency: Agency, applic
     """
     try:
         case = await load_case(work, application)
-    except (UnknownApplication, EventDependencyMissing):
+    except UnknownApplication, EventDependencyMissing:
         raise refusals.UnknownQuestion from None
     if not agency.covers_procedure(case.registered.procedure):
         raise refusals.UnknownQuestion

@@ -110,10 +110,10 @@ def _decode_signed_token(token: str, portal: AgencySettings) -> dict[str, Any]:
         header = jwt.get_unverified_header(token)
         if OTHER_TOKEN_TYPE_PATTERN.fullmatch(str(header.get("typ"))):
             raise IdTokenRefused("has the typ of another kind of token, such as an access token")
+        key = parse_public_key(_select_key_that_verifies_token(header, portal)).key
         return jwt.decode(
             token,
-            parse_public_key(_select_key_that_verifies_token(header, portal)).key,
-            algorithms=[header["alg"]],
+            jwt.Key.load(key, header["alg"]),
             issuer=portal.issuer,
             audience=portal.audience,
             leeway=MAX_CLOCK_SKEW_SECONDS,

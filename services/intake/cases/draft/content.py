@@ -82,7 +82,7 @@ class DraftContent(BaseModel):
         data = self.model_dump(mode="json", exclude=not_filed)
         return digest_of(canonical({"said": data[part] if part else data}))
 
-    def without_obsolete_documents(self, procedure: Procedure) -> "DraftContent":
+    def without_obsolete_documents(self, procedure: Procedure) -> DraftContent:
         """Return the content without documents that this edition of the procedure no longer asks for.
 
         A signed draft is returned unchanged.

@@ -26,7 +26,7 @@ class HeldContract(NamedTuple):
     sum: Decimal
     year: int
 
-    def may_repeat(self, earlier: "HeldContract") -> bool:
+    def may_repeat(self, earlier: HeldContract) -> bool:
         if self.number and earlier.number:
             return (self.number, self.sum) == (earlier.number, earlier.sum)
         return not self.number or (self.sum, self.year) == (earlier.sum, earlier.year)
@@ -41,19 +41,19 @@ class Claim(NamedTuple):
     periods: frozenset[CoveredPeriod] = frozenset()
     contract: HeldContract | None = None
 
-    def repeats(self, other: "Claim") -> bool:
+    def repeats(self, other: Claim) -> bool:
         if self.procedure != other.procedure:
             return False
         if self.benefit is None or other.benefit is None:
             return self.received_on is not None and self.received_on == other.received_on
         return self.benefit == other.benefit and bool(self.periods & other.periods)
 
-    def may_repeat_contract(self, earlier: "Claim") -> bool:
+    def may_repeat_contract(self, earlier: Claim) -> bool:
         if self.procedure != earlier.procedure or self.contract is None or earlier.contract is None:
             return False
         return self.contract.may_repeat(earlier.contract)
 
-    def resembles(self, other: "Claim") -> bool:
+    def resembles(self, other: Claim) -> bool:
         """Two applications or contracts of one procedure may be the same one, with a corrected date."""
         return self.procedure == other.procedure and self.benefit is None and other.benefit is None
 

@@ -5,7 +5,7 @@
 from collections.abc import Iterable, Iterator
 from datetime import datetime
 from itertools import islice
-from typing import Literal, TypeVar
+from typing import Literal
 from uuid import UUID
 
 from eventsourcing.domain import event
@@ -27,10 +27,8 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 ROWS_PER_BATCH = 50
 
-RowT = TypeVar("RowT")
 
-
-def split_into_batches(rows: Iterable[RowT]) -> Iterator[list[RowT]]:
+def split_into_batches[RowT](rows: Iterable[RowT]) -> Iterator[list[RowT]]:
     remaining = iter(rows)
     while batch := list(islice(remaining, ROWS_PER_BATCH)):
         yield batch

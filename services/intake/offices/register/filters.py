@@ -124,7 +124,7 @@ class RegisterSqlCondition:
         self.params.append(value)
         return f"${len(self.params)}"
 
-    def copy(self) -> "RegisterSqlCondition":
+    def copy(self) -> RegisterSqlCondition:
         return replace(
             self, conditions=[*self.conditions], params=[*self.params], receipt_bounds=[*self.receipt_bounds]
         )

@@ -32,7 +32,7 @@ class ProcedureDurationCalculator:
         """Return the duration until the last action ends, if parallel actions run at the same time."""
         return max((self.compute_action_end_offset(self._find_action(code)) or 0 for code in self.durations), default=0)
 
-    def copy_with_action_duration(self, code: str, count: int) -> "ProcedureDurationCalculator":
+    def copy_with_action_duration(self, code: str, count: int) -> ProcedureDurationCalculator:
         """Return a copy of this calculator in which one action has a different duration."""
         return ProcedureDurationCalculator(self.procedure, self.since, self.durations | {code: count})
 

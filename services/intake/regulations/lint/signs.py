@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from pathlib import Path
+from typing import cast
 
 import yaml
 
@@ -21,4 +22,4 @@ def find_unprintable_characters_in_act(folder: Path) -> Iterator[RegulationFileF
         for token in yaml.scan(text, yaml.SafeLoader) if describe_unprintable_characters(text) else ():
             if isinstance(token, yaml.ScalarToken) and (signs := describe_unprintable_characters(token.value)):
                 message = translate_message("a document can't print {signs}; use words or other signs", signs=signs)
-                yield RegulationFileFault(path, token.start_mark.line + 1, "", message)
+                yield RegulationFileFault(path, cast("yaml.Mark", token.start_mark).line + 1, "", message)

@@ -2,15 +2,14 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import TypeVar
 
 from services.portal.api_client import Page
 from services.portal.api_types import DisclosureItem, SecurityLogItem
 
-EntryT = TypeVar("EntryT", DisclosureItem, SecurityLogItem)
 
-
-def merge_newest_first(pages: Sequence[Page[EntryT]], limit: int) -> tuple[list[EntryT], str | None]:
+def merge_newest_first[EntryT: (DisclosureItem, SecurityLogItem)](
+    pages: Sequence[Page[EntryT]], limit: int
+) -> tuple[list[EntryT], str | None]:
     """Return the newest `limit` items of all pages, and the cursor from which every service continues.
 
     Each page must have been requested with the same cursor and limit.

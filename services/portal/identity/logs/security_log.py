@@ -45,7 +45,7 @@ async def security_log_page(visit: PortalRequestContext) -> Response:
     filters = _read_filters(visit.request.query_params)
     try:
         params = _build_api_params(filters) | {"cursor": visit.request.query_params.get("from")}
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return await _render_security_log(visit, filters, 422, problem=visit.build_portal_error("log-period-wrong"))
     pages = await asyncio.gather(
         *(

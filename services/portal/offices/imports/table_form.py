@@ -84,7 +84,7 @@ async def read_sent_table(form: FormData) -> SentTable:
                 if code != shown:
                     matching.choose(part, group, key, str(code))
         content = base64.b64decode(str(form.get("checked", "")), validate=True)
-    except (ValidationError, ValueError):
+    except ValidationError, ValueError:
         raise ForgedForm from None
     if isinstance(upload := form.get("file"), UploadFile) and upload.filename:
         return SentTable(upload.filename, await upload.read(), matching.model_dump_json(), content)

@@ -49,7 +49,7 @@ async def _read_archive(form: FormData) -> bytes | None:
         return await upload.read()
     try:
         return base64.b64decode(str(form["checked"]), validate=True)
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return None
 
 

@@ -5,21 +5,20 @@ Each event is placed under the most recent event that caused it or that it depen
 
 import re
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, TypeAlias, TypeVar
+from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:  # The command line imports this module, and should not wait for all the types.
     from services.portal.api_types import WebOperationsFactShown
 
 TRACE_ID_PATTERN = re.compile(r"(?<![0-9a-z])[0-9a-f]{32}(?![0-9a-z])")
 REQUEST_ID_PATTERN = re.compile(r"(?<![0-9a-z])[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}(?![0-9a-z])")
-EventJson: TypeAlias = "WebOperationsFactShown"
+type EventJson = WebOperationsFactShown
 """An event as the services' operations API returns it."""
-EventT = TypeVar("EventT", bound=EventJson)
 EventsByParentEventId = dict[str | None, list[EventJson]]
 """Events by the id of their parent. Events without a known cause are under None."""
 
 
-def group_events_by_cause(events: Mapping[str, EventT]) -> dict[str | None, list[EventT]]:
+def group_events_by_cause[EventT: EventJson](events: Mapping[str, EventT]) -> dict[str | None, list[EventT]]:
     """Group events by the id of the event that caused them.
 
     `events` is keyed by event id. Each group is in the order of recording.

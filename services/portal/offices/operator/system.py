@@ -140,6 +140,6 @@ async def _fetch_readiness(visit: PortalRequestContext, service: str) -> Readine
     """
     try:
         body = (await visit.api.http.get(visit.api.base_url + READINESS_ROUTE.format(service=service))).json()
-    except (httpx.TransportError, ValueError):
+    except httpx.TransportError, ValueError:
         body = {}
     return {"ready": body.get("ready", False), "failing": body.get("failing", {})}

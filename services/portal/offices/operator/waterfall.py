@@ -21,7 +21,7 @@ MAX_DRAWN_PAUSE_SECONDS = 10.0
 class Line(NamedTuple):
     """A span in its place. `offset` counts from the trace's start, and `waited` from the end of the span above it."""
 
-    span: "SpanResponse"
+    span: SpanResponse
     depth: int
     offset: float
     waited: float | None
@@ -55,7 +55,7 @@ class Waterfall:
     def services_waited_for(self) -> list[str]:
         return sorted({line.span["service"] for line in self.lines if line.waited})
 
-    def select_work_that_delayed(self, spans: Iterable["SpanResponse"]) -> list["SpanResponse"]:
+    def select_work_that_delayed(self, spans: Iterable[SpanResponse]) -> list[SpanResponse]:
         """Return the longest of other traces' spans that ran in a service while this trace waited for that service."""
         waits = [(line.span["service"], _get_start(line.span), line.waited) for line in self.lines if line.waited]
         overlapping = [
@@ -81,7 +81,7 @@ class Waterfall:
         return [(left_by_offset[line.offset] * scale, line.span["seconds"] * scale) for line in self.lines]
 
 
-def build_waterfalls(spans: Iterable["SpanResponse"]) -> dict[str, Waterfall]:
+def build_waterfalls(spans: Iterable[SpanResponse]) -> dict[str, Waterfall]:
     """Return a waterfall for each trace among these spans, by trace id, oldest first."""
     spans_by_trace = dict[str, list["SpanResponse"]]()
     for span in sorted(spans, key=lambda span: (_get_start(span), -span["seconds"], span["name"])):
@@ -92,7 +92,7 @@ def build_waterfalls(spans: Iterable["SpanResponse"]) -> dict[str, Waterfall]:
     }
 
 
-def _arrange(spans: Sequence["SpanResponse"]) -> list[Line]:
+def _arrange(spans: Sequence[SpanResponse]) -> list[Line]:
     """Order the spans depth first. A service's work on a received event goes below the span that stored the event."""
     ids, children = {span["id"] for span in spans}, dict[str | None, list["SpanResponse"]]()
     receptions = dict[tuple[str, str | None], str]()
@@ -116,7 +116,7 @@ def _arrange(spans: Sequence["SpanResponse"]) -> list[Line]:
     return lines
 
 
-def _join_read_models(spans: Iterable["SpanResponse"]) -> list["SpanResponse"]:
+def _join_read_models(spans: Iterable[SpanResponse]) -> list[SpanResponse]:
     """Make one span of the read models that one commit updated with one event: `view cabinet, queue Registered`."""
     joined = dict[object, "SpanResponse"]()
     for span in spans:
@@ -129,16 +129,16 @@ def _join_read_models(spans: Iterable["SpanResponse"]) -> list["SpanResponse"]:
     return list(joined.values())
 
 
-def _leave_out_late_frames(spans: Sequence["SpanResponse"]) -> list["SpanResponse"]:
+def _leave_out_late_frames(spans: Sequence[SpanResponse]) -> list[SpanResponse]:
     """A cabinet that is opened later gets a frame in the trace of the case's last change. That is no delay."""
     work = [span for span in spans if span["name"] != "frame"] or spans
     until = max(map(_get_end, work)) + MAX_DRAWN_PAUSE_SECONDS
     return [span for span in spans if _get_start(span) <= until]
 
 
-def _get_start(span: "SpanResponse") -> float:
+def _get_start(span: SpanResponse) -> float:
     return datetime.fromisoformat(span["started_at"]).timestamp()
 
 
-def _get_end(span: "SpanResponse") -> float:
+def _get_end(span: SpanResponse) -> float:
     return _get_start(span) + span["seconds"]

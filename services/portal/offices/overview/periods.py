@@ -24,7 +24,7 @@ class Period(NamedTuple):
     last: date
 
     @classmethod
-    def around(cls, day: date, month_count: int) -> "Period":
+    def around(cls, day: date, month_count: int) -> Period:
         """Return the calendar month, quarter or year (a length of 1, 3 or 12 months) that includes the day."""
         first_month = (day.month - 1) // month_count * month_count + 1
         last_month = first_month + month_count - 1
@@ -35,7 +35,7 @@ class Period(NamedTuple):
         """The query parameters that filter the register of applications to this period."""
         return {"from": self.first.isoformat(), "to": self.last.isoformat()}
 
-    def widen_to_months(self) -> "Period":
+    def widen_to_months(self) -> Period:
         return Period(self.first.replace(day=1), Period.around(self.last, 1).last)
 
     def format_title(self, language: Language) -> str:

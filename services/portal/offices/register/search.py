@@ -6,7 +6,7 @@ the browser's session holds. Not even the portal can read it from a log or a bro
 
 import secrets
 from collections.abc import Awaitable, Mapping
-from typing import Never, TypedDict, TypeVar
+from typing import Never, TypedDict
 
 from starlette.responses import Response
 
@@ -20,7 +20,6 @@ SEARCH_KEY_COOKIE = "sought"
 MAX_SEARCH_TEXT_LENGTH = 200
 PADDING_BLOCK_BYTES = 64
 """A search is padded to a multiple of this, so that its URL does not give away a name's length."""
-PageT = TypeVar("PageT")
 RegisterFilters = Mapping[str, str | int | None]
 
 
@@ -63,7 +62,7 @@ def build_search(search_text: str, filters: RegisterFilters) -> dict[str, object
     return {"sought": search_text, **{name: value for name, value in filters.items() if value}}
 
 
-async def empty_page_if_refused(visit: PortalRequestContext, search: Awaitable[PageT]) -> PageT | RefusedSearch:
+async def empty_page_if_refused[PageT](visit: PortalRequestContext, search: Awaitable[PageT]) -> PageT | RefusedSearch:
     try:
         return await search
     except ApiError as problem:

@@ -85,7 +85,7 @@ class BulkRun:
             return None
         try:
             return dict(json.loads(text))
-        except (ValueError, TypeError, RecursionError):
+        except ValueError, TypeError, RecursionError:
             return {}
 
     async def _send_as_signed(self, case: ActionCase, signatures: Mapping[str, object] | None) -> None:
