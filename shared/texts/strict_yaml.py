@@ -9,6 +9,7 @@ YamlKeyPath = Sequence[str | int]
 HANDWRITTEN_FILE_VALIDATION_CONTEXT = object()
 """The pydantic validation context of a file that a person wrote. It enables checks that stored data need not pass."""
 MAX_NESTING_LEVELS = 50
+NESTING_PROBLEM = f"nested more than {MAX_NESTING_LEVELS} levels deep"
 
 
 class YamlNestedTooDeeply(yaml.MarkedYAMLError):
@@ -61,7 +62,12 @@ def find_duplicate_keys(text: str) -> Iterator[tuple[int, str]]:
 
     Raises YamlNestedTooDeeply or another yaml.YAMLError.
     """
-    _require_shallow_nesting(text)
+    try:
+        _require_shallow_nesting(text)
+    except yaml.scanner.ScannerError as error:
+        if error.problem == "exceeded maximum nesting depth":  # The scanner reads ahead, up to a limit of its own.
+            raise YamlNestedTooDeeply(problem=NESTING_PROBLEM, problem_mark=error.problem_mark) from None
+        raise
     yield from _find_duplicate_keys_in_yaml_node(yaml.compose(text, Loader=yaml.CSafeLoader), set())
 
 
@@ -89,8 +95,7 @@ def _require_shallow_nesting(text: str) -> None:
         elif isinstance(event, yaml.AliasEvent):
             levels_inside[-1] = max(levels_inside[-1], levels_by_anchor.get(event.anchor, 0))
         if len(anchors) + levels_inside[-1] > MAX_NESTING_LEVELS:
-            problem = f"nested more than {MAX_NESTING_LEVELS} levels deep"
-            raise YamlNestedTooDeeply(problem=problem, problem_mark=cast("yaml.Mark", event.start_mark))
+            raise YamlNestedTooDeeply(problem=NESTING_PROBLEM, problem_mark=cast("yaml.Mark", event.start_mark))
 
 
 def _find_child_node(node: yaml.Node | None, step: str | int) -> tuple[yaml.Node, yaml.Node] | None:

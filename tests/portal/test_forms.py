@@ -119,6 +119,8 @@ async def test_choice_is_sent_with_its_schema_type():
         "year": 2022,
         "fact": {"amount": "1.00"},
     }
+    too_deep = "[" * 5000 + "]" * 5000
+    assert build_request_body(schema, [fact_field], {"fact": [too_deep]}, None) == {"fact": too_deep}
 
 
 async def test_empty_optional_group_is_omitted():

@@ -1,9 +1,10 @@
 """Sends the commands of a bulk action, one for each case."""
 
-import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
+
+from pydantic_core import from_json
 
 from services.portal.api_client import ApiError
 from services.portal.attachments import encode_command_body
@@ -84,8 +85,8 @@ class BulkRun:
         if not (text := self.submitted.get("signature", [""])[0]):
             return None
         try:
-            return dict(json.loads(text))
-        except ValueError, TypeError, RecursionError:
+            return dict(from_json(text))
+        except ValueError, TypeError:
             return {}
 
     async def _send_as_signed(self, case: ActionCase, signatures: Mapping[str, object] | None) -> None:
