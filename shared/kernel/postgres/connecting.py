@@ -14,7 +14,7 @@ MAX_CONCURRENT_CONNECT_ATTEMPTS = 3
 CONNECT_TIMEOUT_SECONDS = 60.0
 
 
-async def connect_with_overlapping_attempts[ConnectionT: "asyncpg.Connection[Any]"](
+async def connect_with_overlapping_attempts[ConnectionT: asyncpg.Connection[Any]](
     open_connection: Callable[[], Coroutine[Any, Any, ConnectionT]],
 ) -> ConnectionT:
     """Start a new connection attempt every few seconds until one finishes, and return its connection or raise its error.
@@ -39,7 +39,7 @@ async def connect_with_overlapping_attempts[ConnectionT: "asyncpg.Connection[Any
             _discard_connection_attempt(attempt)
 
 
-def _discard_connection_attempt[ConnectionT: "asyncpg.Connection[Any]"](attempt: asyncio.Task[ConnectionT]) -> None:
+def _discard_connection_attempt[ConnectionT: asyncpg.Connection[Any]](attempt: asyncio.Task[ConnectionT]) -> None:
     """Cancel an attempt, and close its connection if it has succeeded meanwhile."""
 
     def close_connection(_: object) -> None:
