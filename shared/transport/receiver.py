@@ -5,7 +5,7 @@ It runs no business logic. Projections and reactions read the stored events afte
 
 import asyncio
 
-from aiokafka import AIOKafkaConsumer
+from aiokafka import AIOKafkaConsumer, ConsumerRecord
 from aiokafka.errors import KafkaConnectionError
 from faststream import AckPolicy, ExceptionMiddleware
 from faststream.kafka import KafkaBroker
@@ -21,15 +21,13 @@ from shared.transport.dead_letters import DeadLetterCipher
 from shared.transport.inbox import Inbox
 from shared.transport.offsets import KafkaStoredOffsetSeeker
 from shared.transport.stalled_consumer import METADATA_REFRESH_SECONDS, wait_until_kafka_consumer_stalls
-from shared.transport.workarounds.batch_subscriber import (
-    ENDLESS_BATCH_TIMEOUT_MS,
-    ConsumerRecordBatch,
-    parse_kafka_batch_without_headers,
-)
+from shared.transport.workarounds.batch_subscriber import ENDLESS_BATCH_TIMEOUT_MS
 from shared.transport.workarounds.consumer_health import close_connections
 from shared.transport.workarounds.fetch_sessions import enable_fetch_sessions
 from shared.transport.workarounds.poll_errors import patch_consumer_to_report_poll_errors
 from shared.transport.workarounds.undecodable_records import replace_undecodable_records
+
+ConsumerRecordBatch = tuple[ConsumerRecord, ...]
 
 MAX_BATCH_RECORDS = 500
 RETRY_DELAY_SECONDS = 0.3
@@ -88,7 +86,6 @@ class _KafkaEventReceiver:
             heartbeat_interval_ms=HEARTBEAT_INTERVAL_MS,
             fetch_max_wait_ms=FETCH_MAX_WAIT_MS,
             consumer_timeout_ms=FETCH_MAX_WAIT_MS,
-            parser=parse_kafka_batch_without_headers,
             decoder=_get_raw_kafka_records,
             no_reply=True,
         )

@@ -8,14 +8,13 @@ from uuid import uuid4
 import pytest
 from aiokafka import AIOKafkaConsumer, ConsumerRecord, TopicPartition
 from aiokafka.errors import CorruptRecordException
+from faststream.kafka.parser import AioKafkaBatchParser
 
 from shared.contracts.watermark import watermark_topic
 from shared.kernel.store.event_store import EventStore
 from shared.telemetry.metrics import BACKGROUND_LOOP_FAILURES_COUNTER
-from shared.transport import receiver
 from shared.transport.offsets import ConsumerOffsets, KafkaStoredOffsetSeeker
 from shared.transport.wire import encode_event
-from shared.transport.workarounds.batch_subscriber import parse_kafka_batch_without_headers
 from tests.kafka.poison import build_valid_record
 from tests.kafka.running import KafkaLink, run_loops, wait_for_copies
 from tests.kafka.sample_events import append_sample_events
@@ -81,13 +80,14 @@ class TestPolling:
         self, commission: EventStore, link: KafkaLink, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         pending_errors: list[type[Exception]] = []
+        parse_batch = AioKafkaBatchParser.parse_batch
 
-        async def parse_or_fail(records: Any, default_parser: Any) -> Any:
+        async def parse_or_fail(parser: AioKafkaBatchParser, records: Any) -> Any:
             if pending_errors:
                 raise pending_errors.pop()
-            return await parse_kafka_batch_without_headers(records, default_parser)
+            return await parse_batch(parser, records)
 
-        monkeypatch.setattr(receiver, "parse_kafka_batch_without_headers", parse_or_fail)
+        monkeypatch.setattr(AioKafkaBatchParser, "parse_batch", parse_or_fail)
         async with run_loops(link.receive(commission)):
             for count in (1, 2):
                 await link.send(build_valid_record(subject=uuid4()), partition=0)

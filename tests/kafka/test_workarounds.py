@@ -14,7 +14,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 import uvloop
-from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, ConsumerRecord
+from aiokafka import AIOKafkaConsumer, AIOKafkaProducer
 from aiokafka.admin import AIOKafkaAdminClient
 from aiokafka.conn import AIOKafkaConnection
 from aiokafka.consumer.fetcher import PartitionRecords
@@ -58,12 +58,6 @@ class TestBatchSubscriber:
         started = time.monotonic()
         await subscriber.get_msg(AsyncMock(getmany=AsyncMock(return_value={})))
         assert time.monotonic() - started > 0.15
-
-    @pytest.mark.parametrize("value", [None, b"\xff"])
-    async def test_faststream_fails_a_whole_batch_for_one_bad_header_value(self, value: bytes | None) -> None:
-        good, bad = (ConsumerRecord(TOPIC, 0, 0, 0, 0, b"", b"", None, 0, 0, (("x", v),)) for v in (b"1", value))
-        with pytest.raises((AttributeError, UnicodeDecodeError), match="decode"):
-            await KafkaBroker().subscriber(TOPIC, batch=True).parser.parse_batch((good, bad))
 
 
 class TestClosedConnections:

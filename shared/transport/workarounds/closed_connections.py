@@ -1,6 +1,6 @@
 """Make aiokafka recognise a connection that uvloop has closed.
 
-Defect (aiokafka 0.14.0 with uvloop 0.23.0): aiokafka expects an OSError when it writes to a broken connection, but uvloop
+Defect (aiokafka 0.15.0 with uvloop 0.24.0): aiokafka expects an OSError when it writes to a broken connection, but uvloop
 raises a RuntimeError. That error ends the consumer's fetch task. The consumer then stays in its group and never receives
 another record.
 """

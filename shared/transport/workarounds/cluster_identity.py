@@ -1,6 +1,6 @@
 """Read the Kafka cluster's id cheaply, and notice when it may have changed.
 
-Gaps (aiokafka 0.14.0):
+Gaps (aiokafka 0.15.0):
 
 - `describe_cluster()` is the only public source of the id, and it downloads the metadata of every topic.
 - A client reconnects silently. It offers no way to learn that another cluster now answers at the same address.

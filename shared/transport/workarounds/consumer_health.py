@@ -1,6 +1,6 @@
 """Detect and close an aiokafka consumer that will never receive another record.
 
-Defects (aiokafka 0.14.0):
+Defects (aiokafka 0.15.0):
 
 - If the fetch task fails, the consumer stays in its group and reports no error to the code that polls it.
 - `stop()` then raises that task's error before it closes the connections.

@@ -1,6 +1,6 @@
 """Add incremental fetch sessions (KIP-227) to an aiokafka consumer.
 
-Gap (aiokafka 0.14.0): every fetch request and response lists all partitions of about fifty topics. An idle service spent
+Gap (aiokafka 0.15.0): every fetch request and response lists all partitions of about fifty topics. An idle service spent
 most of its CPU on them. In a session the broker remembers the partitions and offsets, and both sides send only changes.
 
 Why: docs/decisions/0028-add-fetch-sessions-to-aiokafka.md

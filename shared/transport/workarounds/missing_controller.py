@@ -1,6 +1,6 @@
 """Report a Kafka cluster without a controller as not ready, so that the caller can retry.
 
-Defect (aiokafka 0.14.0): while brokers are starting or leaving, the metadata may name no controller. The admin client
+Defect (aiokafka 0.15.0): while brokers are starting or leaving, the metadata may name no controller. The admin client
 then raises an AttributeError when it creates topics.
 """
 

@@ -1,6 +1,6 @@
 """Report every failed poll, so that the receiver can return to its stored offsets.
 
-Defect (FastStream 0.7.8): a failed poll reaches no middleware. FastStream logs a KafkaError and sleeps for five
+Defect (FastStream 0.7.9): a failed poll reaches no middleware. FastStream logs a KafkaError and sleeps for five
 seconds. After any other error it restarts the loop, and logs that error at most once an hour. A failed poll may already
 have taken records from the consumer, and these would be skipped.
 """

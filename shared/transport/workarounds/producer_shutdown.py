@@ -2,9 +2,9 @@
 
 Defects:
 
-- FastStream 0.7.8 keeps a reference to the producer only after it has started. If the start fails or is cancelled, the
+- FastStream 0.7.9 keeps a reference to the producer only after it has started. If the start fails or is cancelled, the
   producer's connections and background task stay open. The relay retries several times a second, so they would pile up.
-- In aiokafka 0.14.0, `stop()` has no timeout. An idempotent producer flushes for as long as the broker is unreachable.
+- In aiokafka 0.15.0, `stop()` has no timeout. An idempotent producer flushes for as long as the broker is unreachable.
 """
 
 import asyncio

@@ -1,6 +1,6 @@
 """Make aiokafka give up a connection whose packets are being lost, so that it works soon after the network is back.
 
-Defects (aiokafka 0.14.0):
+Defects (aiokafka 0.15.0):
 
 - There is no way to set socket options. TCP doubles its pause between retransmissions up to two minutes, so after an
   outage an old connection stays silent for about as long as the outage lasted.

@@ -1,6 +1,6 @@
 """Deliver a placeholder for a record that aiokafka cannot decode, so that the inbox can dead-letter its offset.
 
-Defect (aiokafka 0.14.0): a header name that is not UTF-8 makes `getmany()` raise UnicodeDecodeError. The consumer cannot
+Defect (aiokafka 0.15.0): a header name that is not UTF-8 makes `getmany()` raise UnicodeDecodeError. The consumer cannot
 get past that record. The same call also discards the records that it had already taken from other partitions.
 """
 
