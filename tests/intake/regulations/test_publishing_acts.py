@@ -8,7 +8,7 @@ import shutil
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
-from zipfile import ZIP_DEFLATED, ZipFile
+from zipfile import ZIP_DEFLATED, ZIP_ZSTANDARD, ZipFile
 
 import pytest
 
@@ -156,9 +156,17 @@ def make_zip(**files: str) -> bytes:
     return buffer.getvalue()
 
 
+def make_damaged_zstandard_zip() -> bytes:
+    """The central directory claims a compression that the entry does not have."""
+    archive = bytearray(make_zip(act_yaml="code: a"))
+    archive[archive.index(b"PK\x01\x02") + 10] = ZIP_ZSTANDARD
+    return bytes(archive)
+
+
 INVALID_ARCHIVES: dict[str, tuple[bytes, str, str]] = {
     "no archive": (b"Rar!\x1a\x07", "no-archive", "The file is not a ZIP archive"),
     "one cut off on its way": (make_zip(act_yaml="code: a")[:-30], "broken-archive", "can't be unpacked"),
+    "damaged Zstandard": (make_damaged_zstandard_zip(), "broken-archive", "can't be unpacked"),
     "a bomb": (make_zip_bomb(), "archive-too-large", "The limit is 1000 files, and 10 MB unpacked."),
     "a table": (make_zip(xl__workbook_yaml="a: 1"), "no-act-in-archive", "It contains: xl/workbook.yaml."),
     "two acts": (make_zip(a__act_yaml="code: a", b__act_yaml="code: b"), "several-acts", "Their folders: a, b."),

@@ -9,7 +9,7 @@ from collections.abc import Collection
 from io import BytesIO
 from lzma import LZMAError
 from pathlib import Path, PurePath, PurePosixPath
-from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, ZipInfo
+from zipfile import ZIP_DEFLATED, ZIP_ZSTANDARD, BadZipFile, ZipFile, ZipInfo
 
 from services.intake.regulations.act.refusals import (
     ArchiveContainsSeveralLegalActs,
@@ -130,6 +130,8 @@ def _validate_zip_entries(entries: Collection[ZipInfo]) -> None:
 
 def _read_zip_entry(zip_file: ZipFile, entry: ZipInfo) -> bytes:
     """Read at most the declared size of a ZIP entry. Raise BrokenArchive if its checksum does not match."""
+    if entry.compress_type == ZIP_ZSTANDARD:  # Only some builds of Python have its module and its class of errors.
+        raise BrokenArchive
     with zip_file.open(entry) as stream:
         content = stream.read(entry.file_size)
     if zlib.crc32(content) != entry.CRC:
