@@ -16,6 +16,7 @@ from pydantic_core import PydanticCustomError
 from shared.address import bracket_ipv6_address
 from shared.environment import ConfigurationError, is_http_url, load_settings, read_secret_file
 from shared.identity.tokens import load_private_key, load_public_key
+from shared.paths import is_present
 from shared.transport.cluster import KafkaCluster
 
 LISTEN_PATTERN = r"([^:\[\]]+|\[[^\[\]]+\]):[0-9]{1,5}"
@@ -105,8 +106,8 @@ class Settings(BaseModel):
         """Return the content of a secret file, or None if this process was not given it. Raises ConfigurationError."""
         path = self.secrets / name
         try:
-            return read_secret_file(path) if path.exists() else None
-        except OSError as error:  # `exists` fails if the folder is unreadable.
+            return read_secret_file(path) if is_present(path) else None
+        except OSError as error:
             raise ConfigurationError(f"{path}: {error.strerror}") from None
 
     def require_secret(self, name: str) -> str:

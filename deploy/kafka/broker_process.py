@@ -9,6 +9,7 @@ from pathlib import Path
 from deploy.child import ServerStartFailed, defer_signals, exit_with_parent
 from deploy.kafka.jars import KAFKA_DEPLOY_DIR
 from deploy.kafka.jvm import build_java_command
+from shared.paths import is_present
 
 _STARTED_LOG_TEXT = "Kafka Server started"
 _PORT_TAKEN_LOG_TEXT = "Address already in use"
@@ -43,7 +44,7 @@ class BrokerProcess:
     def cluster_id(self) -> str | None:
         """The cluster id stored in the data folder, or None if the folder is not formatted yet."""
         meta_file = self.root / "data" / "meta.properties"
-        return re.findall(r"^cluster\.id=(.+)$", meta_file.read_text(), re.M)[0] if meta_file.exists() else None
+        return re.findall(r"^cluster\.id=(.+)$", meta_file.read_text(), re.M)[0] if is_present(meta_file) else None
 
     def write_broker_settings(self, *files: str, **values: object) -> None:
         """Write the broker's settings from these template files. If a setting occurs twice, the last one wins."""

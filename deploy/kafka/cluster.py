@@ -11,6 +11,7 @@ from deploy.kafka.addresses import find_free_ports, generate_cluster_id
 from deploy.kafka.agency_listener import AgencyListener
 from deploy.kafka.broker import prepare_broker_files
 from deploy.kafka.broker_process import BrokerProcess, PortTaken
+from shared.paths import is_present
 from shared.progress import track_progress
 
 ADMIN_USER = "admin"
@@ -79,7 +80,7 @@ class BrokerCluster:
         prepare_broker_files()
         for attempt in range(1, _MAX_START_ATTEMPTS + 1):
             try:
-                self._start(self._read_ports() if self._ports_file.exists() else self._allocate_ports())
+                self._start(self._read_ports() if is_present(self._ports_file) else self._allocate_ports())
             except PortTaken:
                 self._stop_all_brokers(signal.SIGKILL)
                 if attempt == _MAX_START_ATTEMPTS:

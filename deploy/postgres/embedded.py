@@ -18,6 +18,7 @@ from deploy.postgres.binaries import CLEAN_ENVIRONMENT, find_postgres_binary
 from deploy.postgres.folders import SOCKET_FILE_NAME, choose_socket_folder, make_private_folder
 from deploy.postgres.home_lock import find_pid_holding_data_folder_lock, lock_data_folder
 from deploy.postgres.server_user import choose_os_user_switch_function
+from shared.paths import is_present
 
 SERVER_SETTINGS = {
     "listen_addresses": "",
@@ -113,7 +114,7 @@ class EmbeddedPostgres:
         ) as lock:  # The server inherits the lock, and holds it until its last process exits.
             make_private_folder(self.socket)
             self._remove_stale_files()
-            if not self.data.exists():
+            if not is_present(self.data):
                 self._run_initdb(lock)
             self._launch(lock)
         self._wait_until_ready()

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import IO
 
 from deploy.postgres.folders import make_private_folder
+from shared.paths import is_present
 
 LOCK_FILE = "postgres/lock"
 CLEAN_SHUTDOWN_SECONDS = 10
@@ -50,7 +51,7 @@ def lock_data_folder(home: Path) -> Iterator[IO[str]]:
 
 def find_pid_holding_data_folder_lock(home: Path) -> int | None:
     """Return the id of the process that has locked this home directory, or None."""
-    if not (home / LOCK_FILE).exists():
+    if not is_present(home / LOCK_FILE):
         return None
     with (home / LOCK_FILE).open() as lock:
         owner = 0 if _try_lock(lock) else int(lock.read() or 0)

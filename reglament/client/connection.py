@@ -14,6 +14,7 @@ import httpx
 from reglament.client.client import Answered, Client
 from reglament.storage.home import InstallationHome
 from reglament.storage.home_folder import find_data_folder, write_owner_only_file
+from shared.paths import is_present
 from shared.proxy import may_use_http_proxy
 from shared.texts.pasted_numbers import keep_only_case_numbers
 from shared.tls import allow_self_made_certificate_authority
@@ -37,7 +38,7 @@ def known() -> tuple[str, str]:
     """
     if session := _read_saved_session():
         return session["url"], session["token"]
-    if (find_data_folder() / "installation.json").exists() and (
+    if is_present(find_data_folder() / "installation.json") and (
         serving := InstallationHome.open(find_data_folder()).read_running_server_info()
     ):
         return serving
@@ -106,7 +107,7 @@ async def _open_session(
 
 async def log_out() -> None:
     """End the session on the server, if it is reachable, and delete the saved session."""
-    if (find_data_folder() / LOGIN).exists():
+    if is_present(find_data_folder() / LOGIN):
         with suppress(NotServing, Answered):
             async with connected() as client:
                 await client.command("/api/intake/v1/sessions/current/end")
@@ -129,7 +130,7 @@ async def _refresh_token_if_expiring(http: httpx.AsyncClient) -> None:
 def _read_saved_session() -> dict[str, str]:
     """Return the session saved by `reglament login`, or an empty dict. Raises NotServing if its file is damaged."""
     login = find_data_folder() / LOGIN
-    if not login.exists():
+    if not is_present(login):
         return {}
     with suppress(ValueError, KeyError, TypeError):
         session: dict[str, str] = json.loads(login.read_text())

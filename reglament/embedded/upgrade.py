@@ -30,6 +30,7 @@ from shared.kernel.migrate import DATABASE_ROLE_PLACEHOLDER_PATTERN
 from shared.kernel.projections.preparation import PREPARATION_LIFETIME, PREPARATION_MIGRATION, prepare_read_models
 from shared.kernel.projections.rebuild import list_outdated
 from shared.kernel.store.event_store import CONNECTION_ERRORS
+from shared.paths import is_present
 from shared.progress import track_progress
 
 HAS_TRIGGERS_SQL = "select to_regproc('look_after_preparation') is not null"
@@ -86,7 +87,7 @@ def format_report(report: dict[str, ServicePreparation]) -> str:
 
 def _add_service_logins(home: Path, bundled: PostgresCluster) -> PostgresCluster:
     """The bundled server asks the services for their passwords only while a stack runs it."""
-    if isinstance(bundled, Settings) and (home / SECRETS_FOLDER / "postgres-intake").exists():
+    if isinstance(bundled, Settings) and is_present(home / SECRETS_FOLDER / "postgres-intake"):
         return bundled.model_copy(update={"secrets": home / SECRETS_FOLDER})
     return EmbeddedPostgres(home)
 

@@ -13,6 +13,7 @@ from reglament.law.procedures.find import find_procedure_edition
 from shared.diagrams.build import list_diagram_kinds
 from shared.diagrams.formats import MEDIA_TYPE_BY_FORMAT, DiagramFormat, render_diagram_file
 from shared.diagrams.model import DiagramKind
+from shared.paths import is_present
 from shared.procedure.act import RegulationEdition
 from shared.procedure.act_checks import check_actors_are_known, check_step_offices
 from shared.procedure.editions import InvalidRegulation, add_line_number_to_fault, load_legal_act_display_names
@@ -73,14 +74,14 @@ def _print_bytes(content: bytes) -> None:
 
 def _write_file_atomically(path: Path, content: bytes) -> None:
     """Write a file atomically, so that a failed write, as on a full disk, keeps the previous content."""
-    if path.exists() and not (path.is_file() and os.access(path, os.W_OK)):
+    if is_present(path) and not (path.is_file() and os.access(path, os.W_OK)):
         path.write_bytes(content)  # A device or a pipe takes the bytes. A folder or a read-only file raises its error.
         return
     target = Path(os.path.realpath(path))
     temporary = target.with_name(f".reglament-draw-{os.urandom(8).hex()}")
     try:
         temporary.write_bytes(content)
-        if target.exists():
+        if is_present(target):
             shutil.copymode(target, temporary)
         temporary.replace(target)
     finally:

@@ -12,6 +12,7 @@ from reglament.law.procedures.find import find_procedure_edition
 from services.intake.regulations.act.commands import CopyLegalActForRegion
 from services.intake.regulations.act.regional_copy import write_regional_copy_of_act
 from shared.documents.templates import find_legal_act_folder
+from shared.paths import is_present
 from shared.procedure.act import LegalAct
 from shared.procedure.validation_messages import describe_regulation_error
 from shared.texts.strict_yaml import YamlKeyPath
@@ -37,7 +38,7 @@ def create_legal_act_from_existing(folder: Path, source: str, **answers: Any) ->
 
 
 def _copy_legal_act(folder: Path, source: str, answers: dict[str, Any]) -> None:
-    if folder.exists():
+    if is_present(folder):
         raise InvalidArgument(f"{folder} already exists; choose a new folder")
     act, _, procedure = find_procedure_edition(source).code.partition("/")
     source_folder = find_legal_act_folder(act)

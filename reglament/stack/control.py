@@ -14,6 +14,7 @@ from uuid import uuid4
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from reglament.storage.home_folder import write_owner_only_file
+from shared.paths import is_present
 from shared.progress import track_progress
 
 SUPERVISOR_STATE_FILE = "stack.json"
@@ -128,7 +129,7 @@ def send_supervisor_request(home: Path, request: SupervisorRequest) -> None:
 def pop_supervisor_requests(home: Path) -> Iterator[SupervisorRequest]:
     """Yield and delete the pending requests, oldest first. Invalid requests are skipped."""
     folder = home / SUPERVISOR_REQUESTS_FOLDER
-    for path in sorted(folder.iterdir()) if folder.exists() else ():
+    for path in sorted(folder.iterdir()) if is_present(folder) else ():
         if path.suffix != ".json":
             continue
         content = path.read_text()

@@ -19,6 +19,7 @@ from reglament.storage.passwords import (
 )
 from reglament.storage.pending_restore import PENDING_RESTORE_FILE, is_restore_pending
 from shared.contracts.topics import SERVICES
+from shared.paths import is_present
 
 OUTSIDE_PASSWORD_FILES = ("smtp-password", "sms-password")
 """The passwords of the mail server and the SMS gateway. Each file is empty until the operator fills it in."""
@@ -38,14 +39,14 @@ def write_secrets(home: InstallationHome, agencies: Iterable[str] = ()) -> Path:
     write_missing_passwords(folder, ["postgres-admin", "grafana-admin"])
     write_kafka_passwords(folder, ("admin", *SERVICES, *agencies))
     for name in (*OUTSIDE_PASSWORD_FILES, PLACEHOLDER_KEYSTORE_FILE):
-        if not (folder / name).exists():
+        if not is_present(folder / name):
             write_secret(folder / name, "")
     write_secret(folder / PENDING_RESTORE_FILE, "yes" if is_restore_pending(home.path) else "")
     write_secret(folder / "secret", home.secret.hex())
     write_secret(folder / "portal-secret", home.portal_form_signing_key)
     if not home.demonstration:
         write_secret(folder / DEMO_OPERATOR_TOKEN_FILE, "")
-    elif not (folder / DEMO_OPERATOR_TOKEN_FILE).exists():
+    elif not is_present(folder / DEMO_OPERATOR_TOKEN_FILE):
         write_secret(folder / DEMO_OPERATOR_TOKEN_FILE, home.issue_operator_token(timedelta(days=3650)))
     write_secret(folder / "signing-key.pem", (home.path / "signing-key.pem").read_text())
     write_secret(

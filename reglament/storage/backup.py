@@ -42,6 +42,7 @@ from reglament.storage.postgres_tools import PostgresTools
 from shared.contracts.services import SERVICES
 from shared.identity.tokens import load_private_key
 from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
+from shared.paths import is_present
 from shared.progress import track_progress
 
 SECRET_FILES = ("installation.json", "secret", "signing-key.pem")
@@ -137,7 +138,7 @@ def _use_staging_folder(folder: Path) -> Iterator[Path]:
 
 
 def require_installation(home: Path) -> None:
-    if not (home / "installation.json").exists():
+    if not is_present(home / "installation.json"):
         raise BackupOrRestoreError(f"{home} holds no installation")
     require_no_pending_restore(home)
 
@@ -154,7 +155,7 @@ def are_secrets_intact(content_by_file_name: Mapping[str, bytes]) -> bool:
 
 def _require_intact_secrets(home: Path) -> None:
     """Raise BackupOrRestoreError if a secret is damaged, so that the backup keeps its intact copy."""
-    if not are_secrets_intact({name: (home / name).read_bytes() for name in SECRET_FILES if (home / name).exists()}):
+    if not are_secrets_intact({name: (home / name).read_bytes() for name in SECRET_FILES if is_present(home / name)}):
         raise BackupOrRestoreError(
             f"installation.json, the secret or the signing key in {home} is missing or damaged; "
             "copy it from the last backup's folder vault"
@@ -189,14 +190,14 @@ def list_document_files(folder: Path) -> list[Path]:
 
 
 def is_encrypted_backup(folder: Path) -> bool:
-    return any(add_encrypted_suffix(file).exists() for file in list_backup_files(folder))
+    return any(is_present(add_encrypted_suffix(file)) for file in list_backup_files(folder))
 
 
 def _require_matching_encryption(folder: Path, *, is_encrypted: bool, is_full: bool) -> None:
     """Raise BackupOrRestoreError if the new backup would leave unencrypted files beside encrypted ones."""
     if not is_encrypted and is_encrypted_backup(folder):
         raise BackupOrRestoreError(f"{folder} holds an encrypted backup; add --encrypt-to, or choose another folder")
-    if is_encrypted and not is_full and any(file.exists() for file in list_backup_files(folder)):
+    if is_encrypted and not is_full and any(is_present(file) for file in list_backup_files(folder)):
         raise BackupOrRestoreError(
             f"{folder} holds an unencrypted backup; back up all services, or choose another folder"
         )

@@ -16,6 +16,8 @@ from typing import IO
 import pyrage
 from pyrage.x25519 import Identity, Recipient
 
+from shared.paths import is_present
+
 ENCRYPTED_SUFFIX = ".age"
 SECRET_KEY_PREFIX = "AGE-SECRET-KEY-1"  # noqa: S105 - the same in every key
 MAX_KEY_FILE_BYTES = 100_000
@@ -53,7 +55,7 @@ def parse_public_keys(texts: Sequence[str]) -> list[Recipient]:
 
 def read_secret_keys(path: Path) -> list[Identity]:
     """Return the secret keys in a key file. Raises BackupOrRestoreError if it has none, or OSError."""
-    if str(path).upper().startswith(SECRET_KEY_PREFIX) and not path.exists():
+    if str(path).upper().startswith(SECRET_KEY_PREFIX) and not is_present(path):
         raise BackupOrRestoreError("--key needs the name of the file that holds the secret key, not the key itself")
     with path.open("rb") as file:
         content = file.read(MAX_KEY_FILE_BYTES)

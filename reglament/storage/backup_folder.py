@@ -26,6 +26,7 @@ from reglament.storage.backup_encryption import (
 from reglament.storage.backup_rotation import find_newest_backup
 from reglament.storage.home import parse_demo_flag
 from reglament.storage.postgres_tools import PostgresTools
+from shared.paths import is_present
 
 DUMP_HEADER_BYTES = 200
 VAULT_DATABASE_NAME_PATTERN = re.compile(rb"\0(?P<prefix>\w*)reglament_vault")
@@ -53,9 +54,9 @@ class BackupFolder:
     @classmethod
     def open(cls, path: Path, key_file: Path | None, *, skips_damaged_documents: bool = False) -> Self:
         """Open the backup in this folder. Raises BackupOrRestoreError if there is none, or if it needs a key."""
-        if not path.is_dir():
+        if not (is_present(path) and path.is_dir()):
             raise BackupOrRestoreError(f"there is no folder {path}; name the folder that `reglament backup` wrote")
-        has_single_backup = (path / "services").is_dir() or (path / "vault").is_dir()
+        has_single_backup = is_present(path / "services") or is_present(path / "vault")
         if newest := find_newest_backup(path):
             message = f"{path} holds a series of backups; name one, such as the newest: {newest}"
             if has_single_backup:  # It may be much older than the series, so it is never chosen silently.
@@ -76,7 +77,7 @@ class BackupFolder:
     def require_intact_files(self, names: Sequence[str]) -> None:
         """Raise BackupOrRestoreError if a file is missing or empty, or if it cannot be decrypted to its end."""
         files = [self.locate_file(name) for name in names]
-        if missing := [str(file) for file in files if not file.exists()]:
+        if missing := [str(file) for file in files if not is_present(file)]:
             raise BackupOrRestoreError(f"the backup is incomplete; missing: {', '.join(missing)}")
         if empty := [str(file) for file in files if not file.stat().st_size]:
             raise BackupOrRestoreError(f"the backup is incomplete; empty: {', '.join(empty)}")

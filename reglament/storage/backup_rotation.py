@@ -25,6 +25,7 @@ from reglament.storage.backup import (
 from reglament.storage.backup_encryption import BackupOrRestoreError, add_encrypted_suffix
 from reglament.storage.day_files import UNFINISHED_DAY_FILE
 from reglament.storage.home_folder import write_owner_only_file
+from shared.paths import is_present
 
 FOLDER_NAME_FORMAT = "reglament-%Y%m%dT%H%M%SZ"
 FOLDER_NAME_PATTERN = re.compile(r"reglament-\d{8}T\d{6}Z")
@@ -52,7 +53,7 @@ async def create_backup_and_delete_oldest(
     owner = _compute_backup_owner_id(home)
     with lock_backup_folder(folder):
         new = folder / datetime.now(UTC).strftime(FOLDER_NAME_FORMAT)
-        if new.exists():
+        if is_present(new):
             raise BackupOrRestoreError(f"{new} exists already; try again in a second")
         earlier = [backup for backup in _list_backups(folder) if _read_owning_installation_id(backup) == owner.encode()]
         finished = [backup for backup in earlier if _did_backup_run_to_end(backup)]
@@ -88,9 +89,9 @@ def _compute_backup_owner_id(home: Path) -> str:
     A restored installation gets another id, because the key behind it is never backed up. So does a copy of the home at
     another path or on another machine. Such a clone therefore does not delete the backups of its original.
     """
-    if not (key := home / BACKUP_OWNER_KEY_FILE).exists():
+    if not is_present(key := home / BACKUP_OWNER_KEY_FILE):
         write_owner_only_file(key, secrets.token_hex(16))
-    machine = MACHINE_ID_FILE.read_bytes() if MACHINE_ID_FILE.exists() else b""
+    machine = MACHINE_ID_FILE.read_bytes() if is_present(MACHINE_ID_FILE) else b""
     return hmac.digest(key.read_bytes(), machine + bytes(home.resolve()), "sha256").hex()
 
 

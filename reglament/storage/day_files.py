@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Self
 
 from reglament.storage.backup_encryption import ENCRYPTED_SUFFIX
+from shared.paths import is_present
 
 DAY_FILE_PATTERN = re.compile(
     r"(?P<label>[a-z]+\.\d{4}-\d\d-\d\d\.[0-9a-f]{32})\.(?P<size>\d+)-(?P<crc>[0-9a-f]{8})\.copy(\.age)?"
@@ -81,7 +82,7 @@ def list_day_files(folder: Path, service: str) -> list[DayFile]:
     return [
         DayFile(path, name["label"], int(name["size"]), int(name["crc"], 16))
         for path in sorted(folder.glob(f"{service}.*"))
-        if (name := DAY_FILE_PATTERN.fullmatch(path.name)) and path.exists()
+        if (name := DAY_FILE_PATTERN.fullmatch(path.name)) and is_present(path)
     ]
 
 

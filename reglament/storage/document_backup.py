@@ -31,6 +31,7 @@ from reglament.storage.day_files import (
     list_document_paths,
 )
 from reglament.storage.postgres_tools import PSQL_OPTIONS, PostgresTools
+from shared.paths import is_present
 from shared.progress import track_progress
 
 REREAD_BYTES_PER_DAY = 10_000_000_000
@@ -128,7 +129,7 @@ class DocumentBackup:
 
     def _read_date_of_last_backup(self, service: str) -> date:
         day_list = self._locate_day_list(self.earlier[0], service)
-        return datetime.fromtimestamp(day_list.stat().st_mtime, UTC).date() if day_list.exists() else date.min
+        return datetime.fromtimestamp(day_list.stat().st_mtime, UTC).date() if is_present(day_list) else date.min
 
     def _save_day(self, snapshot: DatabaseSnapshot, day: UploadDay, known: DayFile | None, *, is_read: bool) -> DayFile:
         if known and known.is_intact(is_read=is_read):
@@ -158,7 +159,7 @@ class DocumentBackup:
         """Replace the damaged file wherever it is shared. A backup that cannot be repaired does not stop the new one."""
         for folder in reversed(self.earlier):  # The newest is last, so that an interrupted repair is repeated.
             try:
-                if (folder / damaged_name).exists():
+                if is_present(folder / damaged_name):
                     written.share_with(folder)
                     if written.path.name != damaged_name:
                         (folder / damaged_name).unlink()

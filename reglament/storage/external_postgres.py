@@ -22,6 +22,7 @@ from reglament.storage import stores
 from reglament.storage.home_folder import InstallationHomeUnusable, write_owner_only_file
 from reglament.storage.passwords import SECRETS_FOLDER, write_postgres_passwords
 from shared.environment import ConfigurationError
+from shared.paths import is_present
 
 SAVED_SERVER_ADDRESS_FILE = "postgres-server"
 SELECT_DATABASE_OWNER_SQL = "select pg_get_userbyid(datdba)::text from pg_database where datname = $1"
@@ -51,7 +52,9 @@ async def find_external_postgres(home: Path, *, may_have_moved: bool = False) ->
     if not os.environ.get("POSTGRES_HOST"):
         require_bundled_postgres_in_use(home)
         return None
-    if EmbeddedPostgres(home).data.exists() and not (may_have_moved and await _may_have_moved_to_external_server(home)):
+    if is_present(EmbeddedPostgres(home).data) and not (
+        may_have_moved and await _may_have_moved_to_external_server(home)
+    ):
         sys.stderr.write(POSTGRES_HOST_IGNORED_WARNING.format(home=home))
         return None
     given = read_postgres_settings(home)
@@ -232,4 +235,4 @@ def _format_server_address_as_env_variables(server: Settings) -> str:
 
 def _read_saved_server_address(home: Path) -> str | None:
     record = home / SAVED_SERVER_ADDRESS_FILE
-    return record.read_text() if record.exists() else None
+    return record.read_text() if is_present(record) else None

@@ -17,6 +17,7 @@ from shared.identity.digests import derive_portal_signing_key
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 from shared.identity.tokens import create_key_pair, issue_token, load_private_key
+from shared.paths import is_present
 
 SAMPLE_CASE_PLAYED_MARKER_FILE = "shown"
 RUNNING_SERVER_INFO_FILE = "serving.json"
@@ -73,7 +74,7 @@ class InstallationHome:
     @property
     def has_played_sample_case(self) -> bool:
         """True if this demo installation has already played the example case that it shows on its first start."""
-        return (self.path / SAMPLE_CASE_PLAYED_MARKER_FILE).exists()
+        return is_present(self.path / SAMPLE_CASE_PLAYED_MARKER_FILE)
 
     def mark_sample_case_played(self) -> None:
         write_owner_only_file(self.path / SAMPLE_CASE_PLAYED_MARKER_FILE, "")
@@ -126,7 +127,7 @@ class InstallationHome:
         The token is renewed at half its lifetime.
         """
         path = self.path / RUNNING_SERVER_INFO_FILE
-        if not path.exists():
+        if not is_present(path):
             return None
         serving_info = json.loads(path.read_text())
         if time() - path.stat().st_mtime > OPERATOR_TOKEN_LIFETIME.total_seconds() / 2:
@@ -136,7 +137,7 @@ class InstallationHome:
 
     def _read_or_create_file(self, name: str, make: Callable[[], str]) -> str:
         path = self.path / name
-        if not path.exists():
+        if not is_present(path):
             write_owner_only_file(path, make())
         return path.read_text()
 
@@ -144,7 +145,7 @@ class InstallationHome:
 def _read_or_set_demo_flag(folder: Path, demonstration: bool) -> bool:
     """Return True if the folder holds a demo. A new folder is created and marked with the requested kind."""
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-    if not (folder / "installation.json").exists():
+    if not is_present(folder / "installation.json"):
         if _has_been_used(folder):
             raise ValueError(
                 "installation.json is missing, so it is unknown whether this installation is real or a demo;"
@@ -163,8 +164,8 @@ def read_demo_flag(folder: Path) -> bool:
 
 
 def _has_been_used(folder: Path) -> bool:
-    return (folder / "signing-key.pem").exists() and any(
-        (folder / name).exists() for name in ("postgres", SECRETS_FOLDER)
+    return is_present(folder / "signing-key.pem") and any(
+        is_present(folder / name) for name in ("postgres", SECRETS_FOLDER)
     )
 
 

@@ -7,6 +7,7 @@ from pathlib import Path
 from reglament.storage.home_folder import write_owner_only_file
 from shared.contracts.services import SERVICES
 from shared.environment import read_secret_file
+from shared.paths import is_present
 
 SECRETS_FOLDER = "secrets"
 POSTGRES_SERVICE_ROLES = (*SERVICES, "demonstration")
@@ -25,7 +26,7 @@ def write_postgres_passwords(home: Path) -> dict[str, str]:
 
 def write_missing_passwords(folder: Path, names: Iterable[str]) -> None:
     for name in names:
-        if not (folder / name).exists():
+        if not is_present(folder / name):
             write_secret(folder / name, secrets.token_urlsafe(24))
 
 

@@ -6,6 +6,7 @@ A start at that time would create an empty installation, which would issue the b
 from pathlib import Path
 
 from reglament.storage.home_folder import InstallationHomeUnusable
+from shared.paths import is_present
 
 PENDING_RESTORE_FILE = "restore-pending"
 """Also the name of the secret that tells a container. That secret is empty unless a restore is pending."""
@@ -16,7 +17,7 @@ PENDING_RESTORE_MESSAGE = (
 
 
 def is_restore_pending(home: Path) -> bool:
-    return (home / PENDING_RESTORE_FILE).exists()
+    return is_present(home / PENDING_RESTORE_FILE)
 
 
 def require_no_pending_restore(home: Path) -> None:

@@ -10,6 +10,7 @@ from deploy.postgres.provision import PostgresCluster
 from reglament.settings import Settings
 from reglament.storage.external_postgres import read_postgres_settings, require_bundled_postgres_in_use
 from reglament.storage.home_folder import InstallationHomeUnusable
+from shared.paths import is_present
 
 
 @contextmanager
@@ -23,13 +24,13 @@ def open_postgres(home: Path, new: bool = False, *, ignore_host: bool = False) -
     if os.environ.get("POSTGRES_HOST") and not ignore_host:
         yield read_postgres_settings(home)
         return
-    if not (home / "installation.json").exists():
+    if not is_present(home / "installation.json"):
         raise InstallationHomeUnusable(
             f"{home} holds no installation, and POSTGRES_HOST is not set; `reglament run` makes one"
         )
     require_bundled_postgres_in_use(home)
     embedded = EmbeddedPostgres(home)
-    if not new and not embedded.data.exists():
+    if not new and not is_present(embedded.data):
         raise InstallationHomeUnusable(
             f"{home} holds no databases; if they are on another server, set POSTGRES_HOST. Under Docker, run the command"
             " in a container, as in `docker compose run --rm maintenance check`"

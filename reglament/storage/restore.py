@@ -44,6 +44,7 @@ from reglament.storage.pending_restore import PENDING_RESTORE_FILE, is_restore_p
 from reglament.storage.postgres import open_postgres
 from reglament.storage.postgres_tools import PostgresTools
 from shared.contracts.topics import READERS, SERVICES
+from shared.paths import is_present
 from shared.progress import track_progress
 from shared.texts.bundled_yaml import load_bundled_yaml
 
@@ -74,7 +75,7 @@ async def restore_full_backup(
                 await require_usable_server(cluster)
             await restore_databases(cluster, backup, files, target)
         write_owner_only_file(target / SAMPLE_CASE_PLAYED_MARKER_FILE, "")
-    if (secret := home / SECRETS_FOLDER / PENDING_RESTORE_FILE).exists():
+    if is_present(secret := home / SECRETS_FOLDER / PENDING_RESTORE_FILE):
         write_secret(secret, "")
     (home / PENDING_RESTORE_FILE).unlink(missing_ok=True)
     return list(files)
@@ -124,10 +125,10 @@ async def restore_service(
     """
     backup = BackupFolder.open(folder, key_file, skips_damaged_documents=skips_damaged_documents)
     file = f"services/{service}.dump"
-    if not backup.locate_file(file).exists():
+    if not is_present(backup.locate_file(file)):
         raise BackupOrRestoreError(f"the backup holds no {service}; missing: {backup.locate_file(file)}")
     backup.require_intact_files([file])
-    if not (home / "installation.json").exists():
+    if not is_present(home / "installation.json"):
         raise BackupOrRestoreError(f"{home} holds no installation; restore all services into it")
     require_no_pending_restore(home)
     _require_backup_of_same_installation(backup, home)
@@ -153,7 +154,7 @@ async def restore_service(
 def _require_backup_of_same_installation(backup: BackupFolder, home: Path) -> None:
     """Raise BackupOrRestoreError if the backup has another installation's secret. A partial backup has none."""
     if (
-        backup.locate_file("vault/secret").exists()
+        is_present(backup.locate_file("vault/secret"))
         and backup.read_file("vault/secret") != (home / "secret").read_bytes()
     ):
         raise BackupOrRestoreError(f"{backup.path} is a backup of another installation than the one in {home}")
@@ -234,12 +235,12 @@ def find_restorable_dumps(backup: BackupFolder) -> dict[str, str]:
 
     Raises BackupOrRestoreError if a dump or a secret is missing or damaged, or if the backup is too old.
     """
-    if not backup.locate_file(f"vault/{BACKUP_TIME_FILE}").exists():
+    if not is_present(backup.locate_file(f"vault/{BACKUP_TIME_FILE}")):
         raise BackupOrRestoreError(
             f"{backup.path / 'vault'} holds no backup of the vault: back up all services together"
         )
     files = {name: f"services/{name}.dump" for name in SERVICES} | {"vault": "vault/vault.dump"}
-    if backup.locate_file(clock := "services/demonstration.dump").exists():
+    if is_present(backup.locate_file(clock := "services/demonstration.dump")):
         files["demonstration"] = clock
     backup.require_intact_files([*(f"vault/{name}" for name in (BACKUP_TIME_FILE, *SECRET_FILES)), *files.values()])
     require_recent_backup(backup, datetime.now(UTC))
@@ -328,9 +329,9 @@ async def _drop_unfinished_databases(admin: Connection, names: Sequence[str]) ->
 def _resolve_empty_data_folder(home: Path) -> Path:
     """Return the home's real path. Raises BackupOrRestoreError unless a restored folder can be renamed to it."""
     home = Path(os.path.realpath(home))
-    if home.is_mount() and not (home / "installation.json").exists():
+    if home.is_mount() and not is_present(home / "installation.json"):
         raise BackupOrRestoreError(f"{home} is a mount point; set REGLAMENT_HOME to a new folder inside it")
-    if home.exists() and any(home.iterdir()):
+    if is_present(home) and any(home.iterdir()):
         raise BackupOrRestoreError(f"{home} is not empty; restore into a new REGLAMENT_HOME")
     return home
 

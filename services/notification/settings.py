@@ -14,6 +14,7 @@ from pydantic_core import PydanticCustomError
 
 from shared.address import PUBLIC_URL_PATTERN
 from shared.environment import ConfigurationError, is_http_url, load_settings
+from shared.paths import is_present
 
 HOST_NAME_PATTERN = re.compile(rb"[\w.-]+")
 INVALID_CREDENTIAL_CHARACTER_PATTERN = re.compile("[\0\ud800-\udfff]")
@@ -186,10 +187,8 @@ def _is_plain_url(url: str) -> bool:
 
 def _read_password_file(environment: Mapping[str, str], name: str) -> str:
     file = Path(environment.get("SECRETS", "")) / name
-    if "SECRETS" not in environment or not file.exists():
-        return ""
     try:
-        return file.read_text("utf-8-sig").strip()
+        return file.read_text("utf-8-sig").strip() if "SECRETS" in environment and is_present(file) else ""
     except UnicodeError:
         raise ConfigurationError(f"{file}: save the password in UTF-8") from None
     except OSError as error:

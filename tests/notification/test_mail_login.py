@@ -103,3 +103,9 @@ def test_password_file_in_another_encoding_is_refused(tmp_path: Path) -> None:
     (tmp_path / "smtp-password").write_text("пароль", "cp1251")
     with pytest.raises(ConfigurationError, match="UTF-8"):
         check_mail_settings({"SMTP_HOST": "mail", "SECRETS": str(tmp_path)})
+
+
+def test_unreadable_folder_of_secrets_does_not_mean_no_password(tmp_path: Path) -> None:
+    (folder := tmp_path / "loop").symlink_to("loop")
+    with pytest.raises(ConfigurationError, match="smtp-password: Too many levels"):
+        check_mail_settings({"SMTP_HOST": "mail", "SECRETS": str(folder)})

@@ -32,6 +32,15 @@ def test_missing_agencies_file_stops_the_start_before_the_installation_is_create
     assert (result.exit_code, list(tmp_path.iterdir())) == (2, [])
 
 
+def test_folder_that_cannot_be_read_does_not_pass_for_an_empty_one(tmp_path: Path) -> None:
+    """A link to itself stops root too, as missing permissions stop other users."""
+    (folder := tmp_path / "loop").symlink_to("loop")
+    with pytest.raises(ConfigurationError, match="restore-pending: Too many levels"):
+        Settings(secrets=folder).find_secret("restore-pending")
+    result = CliRunner().invoke(app, ["backup", str(tmp_path / "backup")], env={"REGLAMENT_HOME": str(folder)})
+    assert (result.exit_code, "Too many levels" in result.stderr) == (2, True), result.output
+
+
 def test_password_saved_on_windows_is_read_or_named(tmp_path: Path) -> None:
     (tmp_path / "postgres-admin").write_text("құпия\r\n", "utf-8-sig")
     assert Settings(secrets=tmp_path).admin_password == "құпия"
