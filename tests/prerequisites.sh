@@ -52,7 +52,7 @@ print_missing_packages() {
     fi
 }
 
-# Those systems have no package for the Python that Reglament needs.
+# Debian 12 and Ubuntu 24.04 have no package for Python 3.15, so this script cannot install it.
 has_python || exec "$find_python" --find "$python"
 
 missing=$(echo $(print_missing_packages))
