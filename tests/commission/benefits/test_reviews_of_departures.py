@@ -45,6 +45,12 @@ async def grant_departing(district: District, **stated: str) -> UUID:
     return family
 
 
+async def read_review_summary(district: District, family: UUID) -> dict[str, str]:
+    offers = await district.office.get_json(HEAD, f"/applications/{family}/commands?command=recalculate-benefit")
+    [offer] = [one for one in offers if one["item"] == "review"]
+    return {row["name"]: row["value"] for row in offer["says"]}
+
+
 @pytest.fixture(params=["1.2.0", "today"])
 def release(request: pytest.FixtureRequest) -> str:
     return request.param
@@ -118,6 +124,7 @@ async def test_recalculation_pays_a_freed_month_whose_review_was_closed(district
     await enter_figure(district, "43000.00")
     assert await list_causes(district) == ["figure-corrected"] * 2
     assert await keep(district, other) is None  # The corrected figure concerns that household too.
+    assert (await read_review_summary(district, family))["closed_months"] == "Маусым 2016"
     assert await follow_review(district, family) == [69] * 3
 
 
@@ -176,9 +183,7 @@ async def test_review_tells_its_open_months_from_a_closed_quarter_between_them(d
     assert await keep(district, family) is None
     for month in (4, 10):
         await enter_figure(district, "43000.00", month=month)
-    offers = await district.office.get_json(HEAD, f"/applications/{family}/commands?command=recalculate-benefit")
-    [offer] = [one for one in offers if one["item"] == "review"]
-    shown = {row["name"]: row["value"] for row in offer["says"]}
+    shown = await read_review_summary(district, family)
     assert shown["review_causes"].endswith(": Сәуір 2016 – Маусым 2016, Қазан 2016 – Желтоқсан 2016.")
     assert shown["closed_months"] == "Шілде 2016 – Қыркүйек 2016"
     assert await follow_review(district, family) == [69] * 9

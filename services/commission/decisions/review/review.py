@@ -44,8 +44,9 @@ class Review:
     - `facts`: each month's facts as they would be with the edits of these causes.
     - `members`: the pseudonyms of the people whose circumstances matter.
     - `indexations`: would apply the corrected figures. It is empty unless they are the only cause, only raise sums, and
-      change none of `closed_months`.
-    - `closed_months`: the months with a corrected figure whose review an official has closed.
+      change no month whose review was closed.
+    - `closed_months`: the months whose review an official has closed, but which a recalculation changes all the same,
+      because they have a corrected figure or have become free.
     """
 
     log: ReviewLog
@@ -69,6 +70,9 @@ class Review:
         if self.log.is_closed(cause.key):
             return []
         return [month for month in cause.edits if not self.log.is_closed(cause.get_key_of_month(month))]
+
+    def collect_closed_months(self, causes: Iterable[Cause]) -> set[date]:
+        return {month for cause in causes for month in cause.edits.keys() - self.list_open_months(cause)}
 
     def add_causes(self, causes: Iterable[Cause]) -> None:
         for cause in causes:
@@ -111,13 +115,15 @@ async def load_review(work: UnitOfWork, case: Case) -> Review:
         history = await _replay_answers(work, case, gives)
         history.kept_members = await load_kept_members(work, case, entitlement)
         await _add_changed_facts(work, case, review, history, date.max if gives.every else get_day_of_decision(case))
-        review.add_causes(await find_causes_in_months_left_out(work, case, entitlement, review.facts))
+        left_out = await find_causes_in_months_left_out(work, case, entitlement, review.facts)
+        review.add_causes(left_out)
+        review.closed_months = review.collect_closed_months(cause for cause in left_out if cause.kind == "month-freed")
     has_changed_facts = bool(review.causes)
     figures = await check_figures(work, case, entitlement, list(review.facts) or list_payment_months(gives))
     review.add_causes(figures.causes.values())
-    for cause in figures.causes.values():
-        review.closed_months |= cause.edits.keys() - review.list_open_months(cause)
-    if review.causes and figures.only_raises and not (has_changed_facts or review.closed_months):
+    closed_corrections = review.collect_closed_months(figures.causes.values())
+    review.closed_months |= closed_corrections
+    if review.causes and figures.only_raises and not (has_changed_facts or closed_corrections):
         review.indexations = figures.indexations
     return review
 
