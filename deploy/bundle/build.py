@@ -46,14 +46,15 @@ def build_offline_installer(folder: Path) -> Path:
         _collect_manual(content)
         _collect_wheels(content, version)
         release = f"{version}-{datetime.now(UTC):%Y%m%d.%H%M%S}"
-        return pack_installer_file(content, folder, release, sysconfig.get_python_version())
+        return pack_installer_file(content, folder, release)
 
 
-def pack_installer_file(content: Path, folder: Path, release: str, python_version: str) -> Path:
+def pack_installer_file(content: Path, folder: Path, release: str) -> Path:
     """Join the install script and an archive of `content` into one installer file, and return its path.
 
     A checksum file is written next to the installer.
     """
+    python_version = sysconfig.get_python_version()
     values = {
         "RELEASE": release,
         "SYSTEM": f"{platform.system()}-{platform.machine()}",

@@ -24,11 +24,11 @@ from tests.support.namespaces import IN_EMPTY_NETWORK
 PYTHON_VERSION = sysconfig.get_python_version()
 
 
-def pack_stand_in(folder: Path, release: str = "1.0.0-1", python: str = PYTHON_VERSION, glibc: str = "2_17") -> Path:
+def pack_stand_in(folder: Path, release: str = "1.0.0-1", glibc: str = "2_17") -> Path:
     """Pack a bundle whose only wheel is an empty file, so that pip cannot install it."""
     (folder / "content" / "wheels").mkdir(parents=True, exist_ok=True)
     (folder / "content" / "wheels" / f"part-1-py3-none-manylinux_{glibc}_x86_64.whl").touch()
-    return pack_installer_file(folder / "content", folder, release, python)
+    return pack_installer_file(folder / "content", folder, release)
 
 
 def run_installer(bundle: Path, *arguments: object, **variables: str) -> subprocess.CompletedProcess[str]:
@@ -61,8 +61,9 @@ class TestInstaller:
         bundle.write_bytes(bundle.read_bytes().replace(b"part-1", b"part-2"))
         assert "is damaged" in read_refusal(bundle)
 
-    def test_other_python_version_is_named(self, tmp_path: Path) -> None:
-        bundle = pack_stand_in(tmp_path, python="3.99")
+    def test_other_python_version_is_named(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+        monkeypatch.setattr(sysconfig, "get_python_version", lambda: "3.99")
+        bundle = pack_stand_in(tmp_path)
         assert f"needs Python 3.99, but {sys.executable} is {PYTHON_VERSION}" in read_refusal(bundle)
         assert "/nowhere does not run" in read_refusal(bundle, PYTHON="/nowhere")
 
