@@ -83,3 +83,15 @@ def test_account_add_rejects_a_badly_scoped_role_before_prompting(role: str, for
     assert result.returncode == 2
     assert f"write {form}" in result.stderr
     assert "IIN" not in result.stderr
+
+
+def test_invalid_choice_error_starts_with_the_wrong_value() -> None:
+    result = run_reglament("draw", "sozak-2015/hardship", "--kind", "chart", COLUMNS="300")
+    assert "Invalid value for '--kind': 'chart' is not one of 'directory', 'interaction'." in result.stderr
+
+
+@pytest.mark.parametrize("words", [(), ("draw",), ("account", "add")])
+def test_help_shows_no_value_for_a_flag(words: tuple[str, ...]) -> None:
+    lines = run_reglament(*words, "--help", COLUMNS="300").stdout.splitlines()
+    assert "│ --help Show this message and exit. │" in [" ".join(line.split()) for line in lines]
+    assert [line for line in lines if "<bool>" in line] == []
