@@ -4,7 +4,7 @@ import re
 import sys
 from collections.abc import Callable
 from contextlib import suppress
-from datetime import datetime
+from datetime import date
 from pathlib import Path
 from typing import Annotated, Any
 
@@ -61,14 +61,18 @@ def _prompted_text_option(prompt: str) -> Any:
     return _prompted_option(prompt, parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")
 
 
-def _parse_day(text: str) -> datetime:
+def _prompted_day_option(prompt: str) -> Any:
+    return _prompted_option(prompt, parser=_parse_day, metavar="DAY")
+
+
+def _parse_day(text: str) -> date:
     for date_format in DATE_FORMATS:
         with suppress(ValueError):
-            return datetime.strptime(text, date_format)  # noqa: DTZ007 - as Typer parses the other days
+            return date.strptime(text.strip(), date_format)
     raise typer.BadParameter("write a day such as 2027-01-10 or 10.01.2027")
 
 
-def _prompt_for_registration_day(ctx: typer.Context, day: datetime | None) -> Any:
+def _prompt_for_registration_day(ctx: typer.Context, day: date | None) -> Any:
     """Prompt for the day on which the act was registered, if the option was not given.
 
     A script that passes `--since` and no registration number is not prompted: its act is taken to need no registration.
@@ -79,7 +83,7 @@ def _prompt_for_registration_day(ctx: typer.Context, day: datetime | None) -> An
         f"{REGISTRATION_DAY_PROMPT} (leave empty if the act needs no registration)",
         default="",
         show_default=False,
-        value_proc=lambda text: _parse_day(text.strip()) if text.strip() else None,
+        value_proc=lambda text: _parse_day(text) if text.strip() else None,
     )
 
 
@@ -90,10 +94,11 @@ def _prompt_for_registration_number(ctx: typer.Context, number: str | None) -> A
 
 
 RegistrationDayOption = Annotated[
-    datetime | None,
+    date | None,
     typer.Option(
         help=f"{REGISTRATION_DAY_PROMPT}. Omit it if the act needs no registration.",
-        formats=DATE_FORMATS,
+        parser=_parse_day,
+        metavar="DAY",
         callback=_prompt_for_registration_day,
     ),
 ]
@@ -122,11 +127,11 @@ def create_legal_act(
         ),
     ],
     number: Annotated[str, _prompted_text_option("Number of the act")],
-    adopted: Annotated[datetime, _prompted_option("Adopted on, such as 2027-01-10", formats=DATE_FORMATS)],
+    adopted: Annotated[date, _prompted_day_option("Adopted on, such as 2027-01-10")],
     *,
     registered: RegistrationDayOption = None,
     registered_as: RegistrationNumberOption = None,
-    since: Annotated[datetime, _prompted_option("First day in force", formats=DATE_FORMATS)],
+    since: Annotated[date, _prompted_day_option("First day in force")],
     zone: TimeZoneOption = None,
     also: ExtraProceduresToCopyOption = None,
     unit: SettlementNamesOption = None,
@@ -138,7 +143,7 @@ def create_legal_act(
     """
     if zone is None:
         zone = typer.prompt("Time zone", DEFAULT_TIME_ZONE) if sys.stdin.isatty() else DEFAULT_TIME_ZONE
-    days = {"adopted": adopted.date(), "registered": registered and registered.date(), "since": since.date()}
+    days = {"adopted": adopted, "registered": registered, "since": since}
     name = {"kk": name_kk, "ru": name_ru, "en": name_en}
     more = {"zone": zone, "also": also or (), "units": "\n".join(unit or ())}
     with track_progress("Copying the act"):

@@ -172,3 +172,11 @@ def test_invalid_options_are_reported_and_nothing_is_written(
     code, stderr = run_act_new(tmp_path / folder, **overrides)
     assert (code, expected in " ".join(stderr.replace("│", "").split())) == (2, True)
     assert list(tmp_path.iterdir()) == []
+
+
+@pytest.mark.parametrize("option", ["adopted", "since"])
+def test_mistyped_day_is_asked_again_with_an_example(option: str, tmp_path: Path) -> None:
+    options = [f"--{name}={value}" for name, value in DEFAULT_OPTIONS.items() if name != option]
+    typed = f"31.02.2027\n {DEFAULT_OPTIONS[option]} \n"
+    result = CliRunner().invoke(app, ["act", "new", str(tmp_path / "abai-2027"), "--from", IDEAS, *options], typed)
+    assert (result.exit_code, "Error: write a day such as 2027-01-10 or 10.01.2027" in result.output) == (0, True)
