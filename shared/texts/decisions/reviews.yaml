@@ -5,11 +5,11 @@ fields:
       kk: "Есепте ескерілмеген. Тағайындаған соң көмекті қайта қарау тапсырмасы ашылады"
       ru: "Не учтено в расчёте. После назначения появится задача пересмотреть помощь"
       en: "Not in the calculation. After granting, you get a task to review the benefit"
-  closed_months:
+  unlisted_months:
     title:
-      kk: "Өзгеріссіз қалдырылған, бірақ бірге қайта есептелетін айлар"
-      ru: "Месяцы, которые оставили без изменений, но тоже будут пересчитаны"
-      en: "Months that were left unchanged, but will be recalculated too"
+      kk: "Өзгеріссіз немесе төлемсіз қалдырылған, бірақ бірге қайта есептелетін айлар"
+      ru: "Месяцы, которые оставили без изменений или без оплаты, но тоже будут пересчитаны"
+      en: "Months that were left unchanged or unpaid, but will be recalculated too"
   filled_in: {title: {kk: "Осы нысан", ru: "Эта форма", en: "This form"}}
 
 commands:

@@ -23,6 +23,7 @@ from tests.commission.families import (
 )
 from tests.commission.lists import load_memorial_days_edition
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
+from tests.commission.reviews import keep
 from tests.commission.revocations import complain, decide
 from tests.commission.successors import TITLE, get_entitlement, grant, load_current_case, replace_grant
 from tests.support.waiting import eventually
@@ -236,6 +237,34 @@ async def test_left_out_months_are_reviewed_from_the_last(district: District) ->
         assert cause["since"] == f"2016-0{month}-01"
         assert await move(district, family, month, *members) is None
     assert await get_sums(district, family) == {4: 100, 5: 200, 6: 300}
+
+
+async def test_closed_month_does_not_hide_an_earlier_one_that_can_be_paid(district: District) -> None:
+    """The child is covered in April and May, until the other family's April is corrected."""
+    parents = await grant_family(district, 0, CHILD, what="quarter")
+    assert await move(district, parents, 6) is None
+    family = await grant_family(district, 1, CHILD, what="quarter")
+    assert await move(district, parents, 4) is None
+    assert await move(district, parents, 5, CHILD) is None
+    assert await list_causes(district, family) == ["member-covered-elsewhere"]
+    assert await keep(district, family) is None
+    assert await list_causes(district, family) == ["month-freed"]
+    assert await move(district, family, 4, CHILD) is None
+    assert await get_sums(district, family) == {4: 200, 6: 200}
+
+
+async def test_form_removes_no_member_from_a_later_month_that_was_left_unchanged(district: District) -> None:
+    """Two children are covered in April, and one of them in May."""
+    parents = await grant_family(district, 0, CHILD, 3, what="quarter")
+    assert await move(district, parents, 5, CHILD) is None
+    assert await move(district, parents, 6) is None
+    family = await grant_family(district, 1, CHILD, 3, what="quarter")
+    assert await keep(district, family) is None
+    forms = {one["item"]: one["form"] for one in await list_offers(district, family, "recalculate-benefit")}
+    fields = forms["review"]["properties"]
+    assert (fields["since"]["default"], len(fields["household"]["default"])) == ("2016-04-01", 2)
+    assert await keep(district, family) is None
+    assert await list_causes(district, family) == []
 
 
 async def test_member_who_was_left_out_of_one_month_is_still_reviewed(district: District) -> None:

@@ -124,7 +124,7 @@ async def test_recalculation_pays_a_freed_month_whose_review_was_closed(district
     await enter_figure(district, "43000.00")
     assert await list_causes(district) == ["figure-corrected"] * 2
     assert await keep(district, other) is None  # The corrected figure concerns that household too.
-    assert (await read_review_summary(district, family))["closed_months"] == "Маусым 2016"
+    assert (await read_review_summary(district, family))["unlisted_months"] == "Маусым 2016"
     assert await follow_review(district, family) == [69] * 3
 
 
@@ -185,7 +185,7 @@ async def test_review_tells_its_open_months_from_a_closed_quarter_between_them(d
         await enter_figure(district, "43000.00", month=month)
     shown = await read_review_summary(district, family)
     assert shown["review_causes"].endswith(": Сәуір 2016 – Маусым 2016, Қазан 2016 – Желтоқсан 2016.")
-    assert shown["closed_months"] == "Шілде 2016 – Қыркүйек 2016"
+    assert shown["unlisted_months"] == "Шілде 2016 – Қыркүйек 2016"
     assert await follow_review(district, family) == [69] * 9
 
 

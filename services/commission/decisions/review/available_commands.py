@@ -70,7 +70,7 @@ async def _fill_in_changes(
         "household": present_household(list_members(facts)),
     }
     summary = {**offer.summary_values, "filled_in": get_display_name_for_code("review-causes", note, language)}
-    closed = [month for month in review.closed_months if month >= since and month.isoformat() in offer.choices["since"]]
-    if closed:
-        summary["closed_months"] = format_months(sorted(closed), language)
+    period = offer.choices["since"]
+    if unlisted := sorted(month for month in review.unlisted_months if month >= since and month.isoformat() in period):
+        summary["unlisted_months"] = format_months(unlisted, language)
     return replace(offer, item=REVIEW_ITEM, title=title, present_values=present, summary_values=summary)

@@ -52,8 +52,8 @@ def list_months_left_out(case: Case, gives: Giving) -> list[date]:
 
 async def find_causes_in_months_left_out(
     work: UnitOfWork, case: Case, entitlement: Entitlement, facts: Mapping[date, Facts]
-) -> list[Cause]:
-    """A recalculation runs to the end of its period, so the later months of a period come first."""
+) -> list[list[Cause]]:
+    """Return each period's causes in the order of their months, one for each run with the same covered members."""
     payable: dict[date, list[Relative]] = {}
     months_left_out = [month for month in list_months_left_out(case, entitlement.gives) if month in facts]
     sums = await calculate_months_that_may_have_been_zero(work, case, entitlement.gives, months_left_out)
@@ -62,16 +62,19 @@ async def find_causes_in_months_left_out(
         [covered] = (await find_covered_members(work, case, entitlement.gives, members, [month])).values()
         if await _would_be_paid(work, case, entitlement, month, apply_edits(facts[month], build_removal(covered))):
             payable[month] = covered
-    causes = []
-    for period in split_into_periods(case, payable):
-        *_, latest = (list(months) for _, months in groupby(period, payable.get))
-        paid_later = [month for month in entitlement.months if month > latest[0]]
-        is_followed = len(split_into_periods(case, [latest[0], *paid_later])[0]) > 1
-        cause = _build_cause(latest, payable[latest[0]], is_followed=is_followed)
-        if cause.kind == "month-freed" and latest[0] in sums:  # A corrected figure may be the reason instead.
-            cause = replace(cause, origin=f"{cause.origin} {sums[latest[0]]}", text=SUM_DIFFERS_TEXT)
-        causes.append(cause)
-    return causes
+
+    def build_cause_of_run(run: list[date]) -> Cause:
+        later = sorted(month for month in (*entitlement.months, *payable) if month > run[0] and month not in run)
+        is_followed = len(split_into_periods(case, [run[0], *later])[0]) > 1
+        cause = _build_cause(run, payable[run[0]], is_followed=is_followed)
+        if cause.kind == "month-freed" and run[0] in sums:  # A corrected figure may be the reason instead.
+            return replace(cause, origin=f"{cause.origin} {sums[run[0]]}", text=SUM_DIFFERS_TEXT)
+        return cause
+
+    return [
+        [build_cause_of_run(list(run)) for _, run in groupby(period, payable.get)]
+        for period in split_into_periods(case, payable)
+    ]
 
 
 async def _would_be_paid(work: UnitOfWork, case: Case, entitlement: Entitlement, month: date, facts: Facts) -> bool:
@@ -84,7 +87,7 @@ async def _would_be_paid(work: UnitOfWork, case: Case, entitlement: Entitlement,
 
 
 def _build_cause(months: list[date], covered: list[Relative], *, is_followed: bool) -> Cause:
-    """If a paid month of the same period follows, removing the members would lower it, so the form is not filled in."""
+    """If a paid or payable month of the period follows, the form is not filled in, because a removal would lower it."""
     kind: CauseKind = "member-covered-elsewhere" if covered else "month-freed"
     origin = " ".join([*map(str, months), *(member.mark for member in covered)])
     edits = dict.fromkeys(months, {} if is_followed else build_removal(covered))

@@ -45,8 +45,8 @@ class Review:
     - `members`: the pseudonyms of the people whose circumstances matter.
     - `indexations`: would apply the corrected figures. It is empty unless they are the only cause, only raise sums, and
       change no month whose review was closed.
-    - `closed_months`: the months whose review an official has closed, but which a recalculation changes all the same,
-      because they have a corrected figure or have become free.
+    - `unlisted_months`: the months that a recalculation changes although no open cause names them. They have become
+      free, or have a corrected figure whose review was closed.
     """
 
     log: ReviewLog
@@ -55,7 +55,7 @@ class Review:
     members: list[str] = field(default_factory=list)
     indexations: list[BenefitRecalculated] = field(default_factory=list)
     stopped_since: date = date.max
-    closed_months: set[date] = field(default_factory=set)
+    unlisted_months: set[date] = field(default_factory=set)
 
     @property
     def keys_to_close(self) -> tuple[str, ...]:
@@ -71,8 +71,16 @@ class Review:
             return []
         return [month for month in cause.edits if not self.log.is_closed(cause.get_key_of_month(month))]
 
-    def collect_closed_months(self, causes: Iterable[Cause]) -> set[date]:
-        return {month for cause in causes for month in cause.edits.keys() - self.list_open_months(cause)}
+    def is_open(self, cause: Cause) -> bool:
+        return any(month < self.stopped_since for month in self.list_open_months(cause))
+
+    def add_latest_open_cause(self, causes_of_period: Sequence[Cause]) -> None:
+        """A recalculation runs to the end of its period, so the later months that were left out come first."""
+        latest = list(filter(self.is_open, causes_of_period))[-1:]
+        self.add_causes(latest)
+        for cause in causes_of_period:
+            if cause.kind == "month-freed" and cause not in latest:
+                self.unlisted_months.update(cause.edits)
 
     def add_causes(self, causes: Iterable[Cause]) -> None:
         for cause in causes:
@@ -115,15 +123,16 @@ async def load_review(work: UnitOfWork, case: Case) -> Review:
         history = await _replay_answers(work, case, gives)
         history.kept_members = await load_kept_members(work, case, entitlement)
         await _add_changed_facts(work, case, review, history, date.max if gives.every else get_day_of_decision(case))
-        left_out = await find_causes_in_months_left_out(work, case, entitlement, review.facts)
-        review.add_causes(left_out)
-        review.closed_months = review.collect_closed_months(cause for cause in left_out if cause.kind == "month-freed")
+        for causes_of_period in await find_causes_in_months_left_out(work, case, entitlement, review.facts):
+            review.add_latest_open_cause(causes_of_period)
     has_changed_facts = bool(review.causes)
     figures = await check_figures(work, case, entitlement, list(review.facts) or list_payment_months(gives))
     review.add_causes(figures.causes.values())
-    closed_corrections = review.collect_closed_months(figures.causes.values())
-    review.closed_months |= closed_corrections
-    if review.causes and figures.only_raises and not (has_changed_facts or closed_corrections):
+    closed_months = {
+        month for cause in figures.causes.values() for month in cause.edits.keys() - review.list_open_months(cause)
+    }
+    review.unlisted_months |= closed_months
+    if review.causes and figures.only_raises and not (has_changed_facts or closed_months):
         review.indexations = figures.indexations
     return review
 
