@@ -9,6 +9,7 @@ from typing import NamedTuple
 import yaml
 from pydantic import TypeAdapter, ValidationError
 
+from shared.paths import is_present
 from shared.texts import strict_yaml
 from shared.texts.sentences import translate_message
 from shared.texts.strict_yaml import YamlKeyPath
@@ -63,6 +64,26 @@ def read_operator_file_as_text(path: Path) -> str:
     if "\0" in text[:2]:  # UTF-16 without a byte order mark
         raise InvalidRegulation([RegulationFileFault(path, None, "", not_utf8)])
     return text
+
+
+def require_readable_folder(folder: Path) -> None:
+    """Raise InvalidRegulation if the folder exists, but it or a folder below it cannot be listed or entered.
+
+    `Path.glob` and `Path.is_file` would silently treat its files as missing.
+    """
+    try:
+        children = folder.iterdir() if is_present(folder) else ()
+        visible = (path for path in children if not path.name.startswith("."))
+        subfolders = [path for path in visible if is_present(path) and path.is_dir()]
+    except NotADirectoryError:
+        return
+    except OSError as error:
+        message = translate_message(
+            "this folder can't be read ({problem}); check its permissions", problem=error.strerror
+        )
+        raise InvalidRegulation([RegulationFileFault(folder, None, "", message)]) from None
+    for subfolder in subfolders:
+        require_readable_folder(subfolder)
 
 
 def _find_environment_variable_with_path(path: Path) -> str:

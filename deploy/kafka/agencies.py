@@ -116,7 +116,7 @@ def _read_password(file: Path) -> str:
 
     The error for a missing file omits its path, because the operator may have written the password there by mistake.
     """
-    if not os.path.isfile(file):  # noqa: PTH113 - Path.is_file raises for a folder that may not be entered
+    if not file.is_file():
         raise ValueError("no such file can be opened; write the path of a file that holds the password")
     try:
         lines = read_operator_file_as_text(file).strip().splitlines()

@@ -18,6 +18,7 @@ from shared.operator_files import (
     build_regulation_file_fault,
     parse_operator_yaml,
     read_operator_file_as_text,
+    require_readable_folder,
 )
 from shared.procedure import act_checks, checks, wording
 from shared.procedure.act import LegalAct, RegulationEdition
@@ -79,7 +80,7 @@ def find_all_legal_act_folders() -> list[Path]:
 def find_legal_act_folders(root: Path) -> list[Path]:
     """Return the folders that hold a legal act (an act.yaml file), among `root` and its subfolders.
 
-    Raise InvalidRegulation if there is no act, or if a subfolder has YAML files but no act.yaml.
+    Raise InvalidRegulation if there is no act, if a subfolder has YAML files but no act.yaml, or if an act is unreadable.
     """
     act_folders = sorted(path.parent for path in [*root.glob("act.yaml"), *root.glob("*/act.yaml")])
     if not act_folders:
@@ -94,7 +95,15 @@ def find_legal_act_folders(root: Path) -> list[Path]:
             if _is_legal_act_file_missing(subfolder)
         ]:
             raise InvalidRegulation(errors)
+    for folder in act_folders:
+        require_readable_subfolders(folder)
     return act_folders
+
+
+def require_readable_subfolders(act_folder: Path) -> None:
+    """Their files are optional, so an act would otherwise load without them. Raises InvalidRegulation."""
+    for name in ("words", "papers", "evaluation"):
+        require_readable_folder(act_folder / name)
 
 
 def _is_legal_act_file_missing(folder: Path) -> bool:

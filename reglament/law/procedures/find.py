@@ -34,7 +34,7 @@ def find_procedure_edition(name: str) -> RegulationEdition:
     path = Path(name)
     if path.suffix == ".yaml":
         if not path.is_file():
-            raise InvalidArgument(f"{name}: there is no such file")
+            raise InvalidArgument(f"{name}: there is no such file, or its folder cannot be read")
         return load_procedure_file(path).edition
     published = load_all_editions()
     if name not in published:

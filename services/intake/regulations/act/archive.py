@@ -19,6 +19,7 @@ from services.intake.regulations.act.refusals import (
     FileIsNotZipArchive,
     LegalActFileMissingFromArchive,
 )
+from shared.procedure.editions import require_readable_subfolders
 from shared.upload_limits import MAX_UNPACKED_ACT_MEGABYTES
 
 ACT_FILE_NAME = "act.yaml"
@@ -32,7 +33,8 @@ MAX_FILE_NAMES_IN_ERROR = 10
 
 
 def pack_act_archive(folder: Path) -> bytes:
-    """Return a ZIP archive of the act's files in this folder."""
+    """Return a ZIP archive of the act's files in this folder. Raises InvalidRegulation."""
+    require_readable_subfolders(folder)
     buffer = BytesIO()
     with ZipFile(buffer, "w", ZIP_DEFLATED, strict_timestamps=False) as archive:
         for name in sorted(path.relative_to(folder) for path in folder.rglob("*") if path.is_file()):

@@ -9,6 +9,7 @@ import pytest
 
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR
 from tests.intake.regulations.lint.command_line import run_cli
+from tests.support.cli import run_reglament
 
 KARAGANDA = BUILT_IN_LEGAL_ACTS_DIR / "karaganda-2019"
 
@@ -76,6 +77,19 @@ class TestLintOfAFolder:
         covered = run_cli("lint", act_copy, "--coverage")
         assert covered.exit_code == 1
         assert "undeclared contradictions: two-terms:check-and-agenda=7-working-days/5-working-days" in covered.stdout
+
+    @pytest.mark.parametrize("command", [("lint",), ("act", "publish")])
+    @pytest.mark.parametrize("name", ["words", "papers/infrastructure", "evaluation"])
+    def test_unreadable_subfolder_does_not_pass_for_a_missing_one(
+        self, act_copy: Path, command: tuple[str, ...], name: str
+    ) -> None:
+        """A link to itself stops root too, as missing permissions stop other users."""
+        shutil.rmtree(folder := act_copy / name, ignore_errors=True)
+        folder.parent.mkdir(exist_ok=True)
+        folder.symlink_to(folder.name)
+        result = run_reglament(*command, str(act_copy))
+        expected = f"{act_copy / Path(name).parts[0]}: this folder can't be read (Too many levels of symbolic links)"
+        assert (result.returncode, expected in result.stderr) == (2, True), result.stderr
 
     def test_uncited_sub_item_exits_1(self, act_copy: Path) -> None:
         replace_in_file(act_copy / "act.yaml", 'paragraph: "annex 2 §5", items: 5', 'paragraph: "annex 2 §5", items: 6')
