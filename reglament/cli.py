@@ -2,10 +2,9 @@
 
 import sys
 from io import TextIOWrapper
-from typing import Annotated, Any
+from typing import Annotated
 
 import typer
-from typer.core import TyperGroup, TyperOption
 
 from reglament.distributed import commands as distributed
 from reglament.interpreter import tune_interpreter_for_startup
@@ -28,32 +27,8 @@ from reglament.operate import (
     processes,
 )
 from reglament.output import JsonOutputOption
+from reglament.root_group import RootGroup
 from shared.progress import show_progress, track_progress
-
-
-class RootGroup(TyperGroup):
-    """Corrects two of Typer's texts for all commands. Typer keeps the classes of commands and contexts private."""
-
-    def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
-        _hide_types_of_flags(self, ctx)
-        return super().parse_args(ctx, args)
-
-    def invoke(self, ctx: Any) -> Any:
-        try:
-            return super().invoke(ctx)
-        except typer.BadParameter as error:
-            error.message = error.message.removeprefix("Value error, ")  # Pydantic's name for the kind of error
-            raise
-
-
-def _hide_types_of_flags(command: Any, context: typer.Context) -> None:
-    """Typer's help would show `--demo <bool>`, although a flag takes no value."""
-    for parameter in command.get_params(context):
-        if isinstance(parameter, TyperOption) and parameter.is_flag:
-            parameter.metavar = ""
-    for subcommand in command.commands.values() if isinstance(command, TyperGroup) else ():
-        _hide_types_of_flags(subcommand, context)
-
 
 app = typer.Typer(
     cls=RootGroup,

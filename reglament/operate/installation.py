@@ -148,7 +148,7 @@ def backup(
 @track_progress("Loading Reglament")
 def restore(
     source: Annotated[Path, typer.Argument(help="Folder written by `reglament backup`.")],
-    service: Annotated[Service | None, typer.Option(help="Restore only this service.")] = None,
+    service: Annotated[Service | None, typer.Option(metavar="SERVICE", help="Restore only this service.")] = None,
     key: Annotated[Path | None, typer.Option(metavar="FILE", help="Secret key of an encrypted backup.")] = None,
     check: Annotated[
         bool, typer.Option("--check", help="Only prove that the backup restores, in a temporary folder.")

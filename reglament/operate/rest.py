@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 import typer
 
+from reglament.root_group import BROKEN_CHARACTER_MESSAGE
 from shared.progress import track_progress
 
 if TYPE_CHECKING:
@@ -42,6 +43,8 @@ def run_async_or_exit_on_error[ResultT](
 def _format_error(error: Exception) -> str:
     if isinstance(error, OSError) and error.filename:
         return f"{error.filename}: {error.strerror}"
+    if isinstance(error, UnicodeEncodeError) and error.encoding == "utf-8":
+        return BROKEN_CHARACTER_MESSAGE
     return str(error)
 
 

@@ -6,11 +6,15 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+import httpx
 import pytest
+import typer
 from typer.main import get_command
 
 from reglament.cli import app
-from tests.support.cli import run_reglament
+from reglament.operate.rest import run_async_or_exit_on_error
+from tests.support.cli import REGLAMENT_EXECUTABLE, run_reglament
+from tests.support.terminal import run_in_terminal
 
 SLOW_IMPORTS = {"asyncio", "asyncpg", "click", "cryptography", "holidays", "httpx", "pydantic", "rich", "yaml"}
 
@@ -95,3 +99,23 @@ def test_help_shows_no_value_for_a_flag(words: tuple[str, ...]) -> None:
     lines = run_reglament(*words, "--help", COLUMNS="300").stdout.splitlines()
     assert "│ --help Show this message and exit. │" in [" ".join(line.split()) for line in lines]
     assert [line for line in lines if "<bool>" in line] == []
+
+
+def test_help_breaks_lines_only_at_the_terminals_edge() -> None:
+    result = run_reglament("act", "new", "--help", COLUMNS="300")
+    assert "Everything else is copied. Marks in the files show" in result.stdout
+
+
+def test_half_erased_letter_in_a_password_is_named(tmp_path: Path) -> None:
+    command = [REGLAMENT_EXECUTABLE, "account", "add", "Asel", "--role", "auditor"]
+    output = run_in_terminal(command, {"IIN": "711109300033", "Password": "\udcd0secret"}, tmp_path)
+    assert ("has a broken character" in output, "Traceback" in output) == (True, False)
+
+
+def test_half_erased_letter_in_a_request_is_named(capsys: pytest.CaptureFixture[str]) -> None:
+    async def build_request() -> httpx.Request:
+        return httpx.Request("POST", "/accounts", json={"name": "Иван\udcd0"})
+
+    with pytest.raises(typer.Exit):
+        run_async_or_exit_on_error(build_request(), title=None)
+    assert "has a broken character" in capsys.readouterr().err

@@ -20,7 +20,7 @@ def run_in_terminal(command: Sequence[str | Path], answers: Mapping[str, str], h
         while chunk := os.read(terminal, 4096).decode():
             output += chunk
             if pending_answers and pending_answers[0][0] in output.rpartition("\n")[2] and output.endswith(": "):
-                os.write(terminal, f"{pending_answers.pop(0)[1]}\n".encode())
+                os.write(terminal, f"{pending_answers.pop(0)[1]}\n".encode(errors="surrogateescape"))
     except OSError:  # the terminal closes when the command exits
         pass
     finally:

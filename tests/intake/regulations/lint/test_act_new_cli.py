@@ -115,10 +115,10 @@ def test_slash_in_an_abbreviation_does_not_separate_settlement_names() -> None:
     assert (names.kk, names.ru, names.en) == ("Қарауыл а/о", "с/о Карауыл", "Karauyl")
 
 
-def test_the_zone_is_asked_for_at_a_terminal(tmp_path: Path) -> None:
+def test_the_zone_is_asked_for_at_a_terminal_until_it_exists(tmp_path: Path) -> None:
     options = [f"--{name}={value}" for name, value in DEFAULT_OPTIONS.items() if name != "zone"]
     command = [REGLAMENT_EXECUTABLE, "act", "new", tmp_path / "abai-2027", "--from", IDEAS, *options]
-    run_in_terminal(command, {"Time zone": "Asia/Aqtobe"}, tmp_path / "home")
+    run_in_terminal(command, {"Time zone": "Asia", "[Asia/Almaty]": "Asia/Aqtobe"}, tmp_path / "home")
     assert load_editions_from_act_folder(tmp_path / "abai-2027")[0].edition.act.zone == "Asia/Aqtobe"
 
 
