@@ -260,10 +260,14 @@ async def test_form_removes_no_member_from_a_later_month_that_was_left_unchanged
     assert await move(district, parents, 6) is None
     family = await grant_family(district, 1, CHILD, 3, what="quarter")
     assert await keep(district, family) is None
-    forms = {one["item"]: one["form"] for one in await list_offers(district, family, "recalculate-benefit")}
-    fields = forms["review"]["properties"]
+    [offer] = [one for one in await list_offers(district, family, "recalculate-benefit") if one["item"] == "review"]
+    fields = offer["form"]["properties"]
     assert (fields["since"]["default"], len(fields["household"]["default"])) == ("2016-04-01", 2)
-    assert await keep(district, family) is None
+    [note] = [line["value"] for line in offer["says"] if line["name"] == "filled_in"]
+    assert "Оларды шығарыңыз, содан кейін әрқайсысын" in note
+    assert await move(district, family, 4) is None
+    assert await move(district, family, 5, 3) is None
+    assert await get_sums(district, family) == {4: 100, 5: 200, 6: 300}
     assert await list_causes(district, family) == []
 
 
