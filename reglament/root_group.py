@@ -33,7 +33,7 @@ class RootGroup(TyperGroup):
 
 
 def _correct_help(command: Any, context: typer.Context) -> None:
-    """Typer would keep a docstring's line breaks, and show `--demo <bool>` although a flag takes no value."""
+    """Join the lines of each paragraph, and hide the `<bool>` that Typer shows after a flag, which takes no value."""
     command.help = re.sub(r"(?<=\S)\n(?=\S)", " ", cleandoc(command.help or ""))
     for parameter in command.get_params(context):
         if isinstance(parameter, TyperOption) and parameter.is_flag:

@@ -68,9 +68,9 @@ def lint(
 
     Exit code 0: every contradiction found is declared in the data files.
 
-    Exit code 1: a contradiction is not declared, or the data cites a paragraph that does not exist. With
-    --coverage, also if a sub-item of the legal text has no data. Without it, also if data copied from another act has
-    not been reviewed.
+    Exit code 1: a contradiction is not declared, or the data cites a paragraph that does not exist. A plain run also
+    fails for data that was copied from another act and not reviewed. A run with --coverage fails instead for a sub-item
+    of the legal text that has no data.
 
     Exit code 2: the data cannot be read. The file and line are printed.
     """

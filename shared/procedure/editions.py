@@ -101,7 +101,7 @@ def find_legal_act_folders(root: Path) -> list[Path]:
 
 
 def require_readable_subfolders(act_folder: Path) -> None:
-    """Their files are optional, so an act would otherwise load without them. Raises InvalidRegulation."""
+    """Raise InvalidRegulation for an unreadable subfolder. Its files are optional, so the act would load without them."""
     for name in ("words", "papers", "evaluation"):
         require_readable_folder(act_folder / name)
 

@@ -53,7 +53,7 @@ def list_months_left_out(case: Case, gives: Giving) -> list[date]:
 async def find_causes_in_months_left_out(
     work: UnitOfWork, case: Case, entitlement: Entitlement, facts: Mapping[date, Facts]
 ) -> list[list[Cause]]:
-    """Return each period's causes in the order of their months, one for each run with the same covered members."""
+    """Return a list of causes for each period, earliest first. A cause's months all have the same covered members."""
     payable: dict[date, list[Relative]] = {}
     months_left_out = [month for month in list_months_left_out(case, entitlement.gives) if month in facts]
     sums = await calculate_months_that_may_have_been_zero(work, case, entitlement.gives, months_left_out)
@@ -87,7 +87,10 @@ async def _would_be_paid(work: UnitOfWork, case: Case, entitlement: Entitlement,
 
 
 def _build_cause(months: list[date], covered: list[Relative], *, is_followed: bool) -> Cause:
-    """If a paid or payable month of the period follows, the form is not filled in, because a removal would lower it."""
+    """`is_followed` means that a later month of the period is paid or payable.
+
+    Removing the covered members would lower that month, so the cause then has no edits.
+    """
     kind: CauseKind = "member-covered-elsewhere" if covered else "month-freed"
     origin = " ".join([*map(str, months), *(member.mark for member in covered)])
     edits = dict.fromkeys(months, {} if is_followed else build_removal(covered))

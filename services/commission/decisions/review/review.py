@@ -75,7 +75,10 @@ class Review:
         return any(month < self.stopped_since for month in self.list_open_months(cause))
 
     def add_latest_open_cause(self, causes_of_period: Sequence[Cause]) -> None:
-        """A recalculation runs to the end of its period, so the later months that were left out come first."""
+        """Add only the latest open cause, because a recalculation runs to the end of its period.
+
+        The free months of the other causes go into `unlisted_months`.
+        """
         latest = list(filter(self.is_open, causes_of_period))[-1:]
         self.add_causes(latest)
         for cause in causes_of_period:
