@@ -93,12 +93,12 @@ def _prompt_for_registration_number(ctx: typer.Context, number: str | None) -> A
     return typer.prompt(REGISTRATION_NUMBER_PROMPT, value_proc=NON_EMPTY_TEXT_PARSER)
 
 
-def _prompt_for_time_zone() -> str:
+def _parse_time_zone(text: str) -> str:
     from zoneinfo import available_timezones
 
-    while (zone := str(typer.prompt("Time zone", DEFAULT_TIME_ZONE)).strip()) not in available_timezones():
-        typer.echo("Error: write a time zone such as Asia/Almaty or Asia/Aqtobe")
-    return zone
+    if text.strip() not in available_timezones():
+        raise typer.BadParameter("write a time zone such as Asia/Almaty or Asia/Aqtobe")
+    return text.strip()
 
 
 RegistrationDayOption = Annotated[
@@ -150,7 +150,9 @@ def create_legal_act(
     files show what you must compare with your region's legal text.
     """
     if zone is None:
-        zone = _prompt_for_time_zone() if sys.stdin.isatty() else DEFAULT_TIME_ZONE
+        zone = DEFAULT_TIME_ZONE
+        if sys.stdin.isatty():
+            zone = typer.prompt("Time zone", zone, value_proc=_parse_time_zone)
     days = {"adopted": adopted, "registered": registered, "since": since}
     name = {"kk": name_kk, "ru": name_ru, "en": name_en}
     more = {"zone": zone, "also": also or (), "units": "\n".join(unit or ())}

@@ -734,7 +734,7 @@ class BenefitBalance(TypedDict):
 
 @final
 class ReviewCauseResponse(TypedDict):
-    kind: Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on", "refusal-outdated", "refusal-not-calculated", "member-covered-elsewhere", "month-freed", "list-outdated"]
+    kind: Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on", "refusal-outdated", "refusal-not-calculated", "member-covered-elsewhere", "month-freed", "member-freed", "list-outdated"]
     since: str
     text: str
 
@@ -859,7 +859,7 @@ class BenefitReviewListItem(TypedDict):
     provider: str
     number: str
     name: str | None
-    kinds: list[Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on", "refusal-outdated", "refusal-not-calculated", "member-covered-elsewhere", "month-freed", "list-outdated"]]
+    kinds: list[Literal["member-reported", "report-withdrawn", "figure-corrected", "recalculation-not-repeated", "answer-not-carried-on", "refusal-outdated", "refusal-not-calculated", "member-covered-elsewhere", "month-freed", "member-freed", "list-outdated"]]
     due: str | None
 
 

@@ -76,11 +76,19 @@ async def get_thousands(district: District, family: UUID) -> list[float]:
     return [float(tenge / 1000) for tenge in get_granted_sum_by_month(gives).values()]
 
 
+async def find_review_offer(district: District, family: UUID) -> Any:
+    offers = await district.office.get_json(HEAD, f"/applications/{family}/commands?command=recalculate-benefit")
+    return next((one for one in offers if one["item"] == "review"), None)
+
+
+async def read_review_summary(district: District, family: UUID) -> dict[str, str]:
+    return {row["name"]: row["value"] for row in (await find_review_offer(district, family))["says"]}
+
+
 async def follow_review(district: District, family: UUID) -> list[float]:
     """Send the review's form as it is filled in, until the task has ended. Return the sums in thousands of tenge."""
     for _ in range(3):
-        offers = await district.office.get_json(HEAD, f"/applications/{family}/commands?command=recalculate-benefit")
-        if not (offer := next((one for one in offers if one["item"] == "review"), None)):
+        if not (offer := await find_review_offer(district, family)):
             break
         form = offer["form"]["properties"]
         cells = form["answers"]["properties"]["household"]["default"]

@@ -123,6 +123,7 @@ review-cause-refusal-outdated: {kk: "Бас тартудан кейін көрс
 review-cause-refusal-not-calculated: {kk: "Есеп бас тартуды растамайды", ru: "Расчёт не подтверждает отказ", en: "The calculation does not support the refusal"}
 review-cause-member-covered-elsewhere: {kk: "Ай отбасының бір мүшесінсіз төлене алады", ru: "Месяц можно оплатить без одного из членов семьи", en: "A month can be paid without one of the members"}
 review-cause-month-freed: {kk: "Төленбеген ай босады", ru: "Неоплаченный месяц освободился", en: "A month that was left out is free"}
+review-cause-member-freed: {kk: "Шығарылған отбасы мүшесін қайта қосуға болады", ru: "Исключённого члена семьи можно вернуть", en: "A removed member can be added again"}
 review-cause-list-outdated: {kk: "Тізім тағайындалған соң АЕК өзгерді", ru: "После назначения по списку изменился МРП", en: "The MCI has changed since the list was granted"}
 review-cause-figure-corrected: {kk: "Көрсеткіш өзгерді", ru: "Показатель изменился", en: "A figure has changed"}
 review-cause-recalculation-not-repeated: {kk: "Жаңа шешімде бұрынғы қайта есептеу жоқ", ru: "В новом решении нет прежнего перерасчёта", en: "The new decision lacks an earlier recalculation"}

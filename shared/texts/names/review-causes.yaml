@@ -35,6 +35,10 @@ month-freed:
   kk: "Мына айлар басқа тағайындауға байланысты төленбеген еді, ал қазір ол бұл айларды қамтымайды: {months}."
   ru: "Эти месяцы не были оплачены из-за другого назначения, а теперь оно их не покрывает: {months}."
   en: "These months were left out because of another grant, which no longer covers them: {months}."
+member-freed:
+  kk: "Отбасы мүшесі {name} басқа тағайындауға байланысты төленбеген айдан бастап есептен шығарылған. Мына айларда оны басқа тағайындау қамтымайды, бірақ ол есепте жоқ: {months}."
+  ru: "Члена семьи ({name}) исключили из расчёта с месяца, который не был оплачен из-за другого назначения. В эти месяцы другого назначения на него нет, но в расчёте он не учтён: {months}."
+  en: "{name} was removed from a month that had been left out because of another grant. In these months no other grant covers this person, but the calculation leaves them out: {months}."
 sum-differs:
   kk: "Мына айлар үшін қазіргі есеп тағайындалған сомамен сәйкес келмейді: {months}."
   ru: "За эти месяцы расчёт больше не совпадает с назначенной суммой: {months}."
@@ -53,9 +57,9 @@ filled-in-keeping-month:
   ru: "Изменения уже внесены, проверьте их. Месяц не делится, поэтому выбывшего в середине месяца исключают со следующего."
   en: "The changes are already entered; check them. A month is not divided, so a person who left during one is removed from the next."
 filled-in-without-removal:
-  kk: "Көмегі басқа отбасында тағайындалған мүшелер шығарылмаған, өйткені қайта есептеу кейінгі айларды да өзгертеді. Оларды шығарыңыз, содан кейін әрқайсысын басқа тағайындау оны қамтымайтын алғашқы айдан бастап қайта қосыңыз."
-  ru: "Члены семьи, на которых помощь назначена в другой семье, не исключены, потому что перерасчёт изменит и следующие месяцы. Исключите их, а затем снова добавьте каждого с первого месяца, который для него не покрыт другим назначением."
-  en: "The members whom another grant covers are not removed, because the recalculation changes the later months too. Remove them, and then add each again from the first month in which no other grant covers them."
+  kk: "Көмегі басқа отбасында тағайындалған мүшелер шығарылмаған, өйткені қайта есептеу кейінгі айларды да өзгертеді. Оларды шығарыңыз. Содан кейін осы тапсырма оларды басқа тағайындау қамтымайтын айларға қайта қосуды ұсынады."
+  ru: "Члены семьи, на которых помощь назначена в другой семье, не исключены, потому что перерасчёт изменит и следующие месяцы. Исключите их. После этого задача предложит вернуть их в месяцы, не покрытые другим назначением."
+  en: "The members whom another grant covers are not removed, because the recalculation changes the later months too. Remove them. This task then offers to add them again in the months that no other grant covers."
 filled-in-for-last-month:
   kk: "Бұл соңғы ай, адам оның бір бөлігінде отбасында болды. Қайта есептеу сол күндерді де алып тастайды. Оларды сақтау үшін көмекті өзгеріссіз қалдырыңыз."
   ru: "Это последний месяц, и часть его человек был в семье. Перерасчёт отнимет и эти дни. Чтобы сохранить их, оставьте помощь без изменений."

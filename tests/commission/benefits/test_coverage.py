@@ -23,7 +23,7 @@ from tests.commission.families import (
 )
 from tests.commission.lists import load_memorial_days_edition
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
-from tests.commission.reviews import keep
+from tests.commission.reviews import find_review_offer, follow_review, keep, read_review_summary
 from tests.commission.revocations import complain, decide
 from tests.commission.successors import TITLE, get_entitlement, grant, load_current_case, replace_grant
 from tests.support.waiting import eventually
@@ -260,15 +260,61 @@ async def test_form_removes_no_member_from_a_later_month_that_was_left_unchanged
     assert await move(district, parents, 6) is None
     family = await grant_family(district, 1, CHILD, 3, what="quarter")
     assert await keep(district, family) is None
-    [offer] = [one for one in await list_offers(district, family, "recalculate-benefit") if one["item"] == "review"]
-    fields = offer["form"]["properties"]
+    fields = (await find_review_offer(district, family))["form"]["properties"]
     assert (fields["since"]["default"], len(fields["household"]["default"])) == ("2016-04-01", 2)
-    [note] = [line["value"] for line in offer["says"] if line["name"] == "filled_in"]
-    assert "Оларды шығарыңыз, содан кейін әрқайсысын" in note
+    assert "Оларды шығарыңыз." in (await read_review_summary(district, family))["filled_in"]
     assert await move(district, family, 4) is None
-    assert await move(district, family, 5, 3) is None
+    assert await list_causes(district, family) == ["member-freed"]
+    await follow_review(district, family)
     assert await get_sums(district, family) == {4: 100, 5: 200, 6: 300}
-    assert await list_causes(district, family) == []
+
+
+class TestMemberWhoWasLeftOut:
+    @pytest.fixture
+    async def parents(self, district: District) -> UUID:
+        """Their grant covers the child only in May."""
+        parents = await grant_family(district, 0, what="quarter")
+        assert await move(district, parents, 5, CHILD) is None
+        assert await move(district, parents, 6) is None
+        return parents
+
+    @pytest.fixture
+    async def family(self, district: District, parents: UUID) -> UUID:
+        family = await grant_family(district, 1, CHILD, 3, what="quarter")
+        assert await get_sums(district, family) == {4: 300, 6: 300}
+        return family
+
+    async def test_is_added_to_each_month_that_is_free(self, district: District, parents: UUID, family: UUID) -> None:
+        assert await move(district, family, 5, 3) is None
+        assert await list_causes(district, family) == ["member-freed"]
+        await follow_review(district, family)
+        assert await get_sums(district, family) == {4: 300, 5: 200, 6: 300}
+        assert await move(district, parents, 5) is None
+        assert await list_causes(district, family) == ["member-freed"]
+        await follow_review(district, family)
+        assert await get_sums(district, family) == {4: 300, 5: 300, 6: 300}
+
+    async def test_stays_in_a_later_period(self, district: District, family: UUID) -> None:
+        assert await move(district, family, 6, CHILD, 3, 4) is None
+        await follow_review(district, family)
+        assert await get_sums(district, family) == {4: 300, 5: 200, 6: 400}
+
+    async def test_is_not_added_after_an_ordinary_removal(self, district: District, family: UUID) -> None:
+        assert await move(district, family, 5, 3) is None
+        await follow_review(district, family)
+        assert await move(district, family, 6, 3) is None
+        assert await list_causes(district, family) == []
+
+    async def test_is_not_added_after_dying(self, district: District, family: UUID) -> None:
+        assert await move(district, family, 5, 3) is None
+        district.set_date(5, 20)
+        await district.record_circumstance(CHILD, "2016-05-10")
+        assert await list_causes(district, family) == []
+
+    async def test_is_added_without_one_who_never_had_another_grant(self, district: District, family: UUID) -> None:
+        assert await move(district, family, 5) is None
+        await follow_review(district, family)
+        assert await get_sums(district, family) == {4: 300, 5: 100, 6: 200}
 
 
 async def test_member_who_was_left_out_of_one_month_is_still_reviewed(district: District) -> None:

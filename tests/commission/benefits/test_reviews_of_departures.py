@@ -23,6 +23,7 @@ from tests.commission.reviews import (
     get_thousands,
     keep,
     list_causes,
+    read_review_summary,
     recalculate,
     set_up_district,
 )
@@ -43,12 +44,6 @@ async def grant_departing(district: District, **stated: str) -> UUID:
     family = await district.create_application(0, SPOUSE, CHILD, answers=build_answers(2))
     await district.office.post_ok(HEAD, f"/determinations/{family}/grant", what="help", departure="-", **stated)
     return family
-
-
-async def read_review_summary(district: District, family: UUID) -> dict[str, str]:
-    offers = await district.office.get_json(HEAD, f"/applications/{family}/commands?command=recalculate-benefit")
-    [offer] = [one for one in offers if one["item"] == "review"]
-    return {row["name"]: row["value"] for row in offer["says"]}
 
 
 @pytest.fixture(params=["1.2.0", "today"])

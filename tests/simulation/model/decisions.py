@@ -213,7 +213,9 @@ class Decider:
         decision.overlooked.clear()
         later = decision.families.get(end) if since >= min(decision.first_sums) else None
         if later and (lacking := later.find_lacking_edits(current.get_family(since), family)):
-            decision.overlooked[end] = set(lacking)
+            removed = set(current.get_family(since).people) - set(family.people)
+            may_be_covered = removed if since in current.left_out else set()
+            decision.overlooked[end] = {(person, cell) for person, cell in lacking if person not in may_be_covered}
         decision.families[since] = family
         is_refused = self._is_refused(decision, since)
         added = set(family.people) - set(current.get_family(since).people)

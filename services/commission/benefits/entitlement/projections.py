@@ -16,7 +16,7 @@ create table views.benefit_reviews(
 create index on views.benefit_reviews(provider, number) where kinds <> '{}';
 create index on views.benefit_reviews using gin(sources) with (fastupdate = off);
 create index on views.benefit_reviews(figures, last_figure_day)"""
-REVIEW_TABLES = SequentialTables("benefit_reviews", 9, CREATE_TABLE_SQL)
+REVIEW_TABLES = SequentialTables("benefit_reviews", 10, CREATE_TABLE_SQL)
 MAY_FALL_SQL = (
     "select number from views.benefit_reviews where kinds <> '{}' and provider = $1 and not can_be_raised"
     " and kinds && '{member-reported,figure-corrected,recalculation-not-repeated,answer-not-carried-on,list-outdated}'"

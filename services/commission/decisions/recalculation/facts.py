@@ -92,6 +92,11 @@ def build_removal(members: Iterable[Relative]) -> Edits:
     return {FactKey(HOUSEHOLD_ROWS_CODE, member.mark): None for member in members}
 
 
+def select_row(facts: Facts, mark: str) -> Edits:
+    """Return the edits that add this member back, with their answers."""
+    return {key: value for key, value in facts.items() if (key.field, key.row) == (HOUSEHOLD_ROWS_CODE, mark)}
+
+
 def apply_edits(facts: Facts, edits: Edits) -> Facts:
     """Return the edited facts, without the cells of rows that are gone."""
     edited = {key: value for key, value in {**facts, **edits}.items() if value is not None}

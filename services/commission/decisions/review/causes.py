@@ -18,6 +18,7 @@ CauseKind = Literal[
     "refusal-not-calculated",
     "member-covered-elsewhere",
     "month-freed",
+    "member-freed",
     "list-outdated",
 ]
 SUM_DIFFERS_TEXT = "sum-differs"
@@ -32,6 +33,7 @@ class Cause:
     - `params`: the placeholders of its text.
     - `left_on`: the day on which a member left the household, if that is the change.
     - `text`: the code of its text, if that differs from `kind`.
+    - `lacks_removal`: covered members must be removed, but `edits` do not, because a later month would lose them too.
     - `stopped_months`: the months that it would concern too, if they were not stopped.
     """
 
@@ -41,6 +43,7 @@ class Cause:
     params: dict[str, object] = field(default_factory=dict)
     left_on: date | None = None
     text: str | None = None
+    lacks_removal: bool = False
     stopped_months: tuple[date, ...] = ()
 
     @property

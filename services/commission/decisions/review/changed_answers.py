@@ -13,6 +13,7 @@ from services.commission.decisions.recalculation.facts import (
     apply_edits,
     find_edits,
     list_members,
+    select_row,
 )
 from services.commission.decisions.review.causes import Cause, CauseKind
 from shared.contracts.intake import Relative
@@ -24,12 +25,16 @@ INHERITED = 0
 
 
 class Recalculation(NamedTuple):
-    """An undoing changes the later periods itself, so they expect nothing from it."""
+    """An undoing changes the later periods itself, so they expect nothing from it.
+
+    `left_out` has the pseudonyms of the members whom it removed because another grant covered them.
+    """
 
     since: date
     facts: Facts
     at: datetime
     is_undoing: bool
+    left_out: frozenset[str] = frozenset()
 
 
 class _Expected(NamedTuple):
@@ -42,6 +47,7 @@ class AnswerHistory:
 
     A recalculation before the `late_start` applies only until then. A member whom it leaves out was covered elsewhere,
     and rightly stays in the later months. `kept_members` are those for whom a month keeps a cancelled decision's sum.
+    `left_out_rows` has, by pseudonym and month, the rows that are missing only because another grant covered the member.
     """
 
     def __init__(
@@ -60,6 +66,7 @@ class AnswerHistory:
         self.facts = dict.fromkeys(months, decided)
         self.changes: list[tuple[Facts, Recalculation]] = []
         self.kept_members: dict[date, dict[str, Relative]] = {}
+        self.left_out_rows: dict[str, dict[date, Edits]] = {}
         self._starts: list[date] = []
         self._expected: dict[date, dict[FactKey, _Expected]] = {month: {} for month in months}
 
@@ -87,11 +94,20 @@ class AnswerHistory:
         for key, value in find_edits(before, change.facts).items():
             is_repeated = self._expected[change.since].get(key) == _Expected(value, INHERITED)
             self._settle(key, own)
-            is_left_out = change.since < self._late_start and key.row and key._replace(column="") not in change.facts
+            is_removed = key.row and key._replace(column="") not in change.facts
+            is_left_out = is_removed and (change.since < self._late_start or key.row in change.left_out)
             if not (is_repeated or is_left_out or change.is_undoing or self._is_first_entry(key, before, change)):
                 self._expect_from(until, key, before.get(key), value)
         self.facts |= dict.fromkeys(own, change.facts)
         self._months_without_answers -= set(own)
+        self._update_left_out_rows(before, change, own)
+
+    def _update_left_out_rows(self, before: Facts, change: Recalculation, months: list[date]) -> None:
+        for member in list_members(change.facts):
+            for month in months:
+                self.left_out_rows.get(member.mark, {}).pop(month, None)
+        for mark in sorted(change.left_out):
+            self.left_out_rows.setdefault(mark, {}).update(dict.fromkeys(months, select_row(before, mark)))
 
     def _is_first_entry(self, key: FactKey, before: Facts, change: Recalculation) -> bool:
         """An imported month has no answers, so only a known family's gain or loss of a member is a change."""

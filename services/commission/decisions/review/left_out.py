@@ -87,11 +87,9 @@ async def _would_be_paid(work: UnitOfWork, case: Case, entitlement: Entitlement,
 
 
 def _build_cause(months: list[date], covered: list[Relative], *, is_followed: bool) -> Cause:
-    """`is_followed` means that a later month of the period is paid or payable.
-
-    Removing the covered members would lower that month, so the cause then has no edits.
-    """
+    """`is_followed` means that a later month of the period is paid or payable."""
     kind: CauseKind = "member-covered-elsewhere" if covered else "month-freed"
     origin = " ".join([*map(str, months), *(member.mark for member in covered)])
     edits = dict.fromkeys(months, {} if is_followed else build_removal(covered))
-    return Cause(kind, origin, edits, {"names": [member.name.text for member in covered]})
+    names = [member.name.text for member in covered]
+    return Cause(kind, origin, edits, {"names": names}, lacks_removal=is_followed and bool(covered))

@@ -9,7 +9,7 @@ from services.commission.benefits.entitlement.grant_coverage import load_grants
 from services.commission.benefits.entitlement.payer import PayingProvider, load_payer
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
-from services.commission.decisions.recalculation.facts import Edits, FactKey, Facts, list_members
+from services.commission.decisions.recalculation.facts import Edits, FactKey, Facts, list_members, select_row
 from services.commission.decisions.review.causes import Cause, CauseKind
 from services.commission.decisions.review.changed_answers import AnswerHistory
 from shared.calendar.deadline import add_months
@@ -88,7 +88,7 @@ class _MemberReports:
         if not changes or self.row not in changes[-1][0]:
             return
         before, removal = changes[-1]
-        row: Edits = {key: value for key, value in before.items() if key._replace(column="") == self.row}
+        row = select_row(before, self.member.mark)
         until = min((reason.since.replace(day=1) for reason in self._list_standing()), default=date.max)
         for reason, lifting in self.recipient.lifted.items():
             arose = reason.since.replace(day=1)

@@ -107,7 +107,7 @@ async def project_review(work: UnitOfWork, subject: str) -> ReviewRow | None:
             *(str(predecessor.application) for predecessor in case.registered.predecessors),
             *(str(cancellation.successor) for cancellation in cancellations if cancellation),
             *(BenefitRecipient.create_id(case.registered.provider, mark) for mark in review.members),
-            *await _list_sources_of_months_left_out(work, case, review),
+            *await _list_sources_of_other_grants(work, case, review),
         ],
         figures=figures,
         figure_entries=entries,
@@ -118,9 +118,9 @@ async def project_review(work: UnitOfWork, subject: str) -> ReviewRow | None:
     )
 
 
-async def _list_sources_of_months_left_out(work: UnitOfWork, case: Case, review: Review) -> list[str]:
+async def _list_sources_of_other_grants(work: UnitOfWork, case: Case, review: Review) -> list[str]:
     gives = find_reviewable_benefit(case)
-    if not (gives and review.facts and list_months_left_out(case, gives)):
+    if not (gives and review.facts and (review.has_left_out_members or list_months_left_out(case, gives))):
         return []
     definition = get_benefit_definition(case.procedure, gives)
     people = [*list_beneficiaries(case, definition, ()), *review.members]

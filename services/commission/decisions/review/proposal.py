@@ -43,7 +43,7 @@ async def propose_recalculation(work: UnitOfWork, case: Case, review: Review) ->
         causes = [cause for cause in review.causes if month in cause.edits]
         applied = [one for one in causes if not await _costs_days_of_month(work, case, entitlement, month, one, causes)]
         if applied == causes:
-            if any(cause.kind == "member-covered-elsewhere" and not cause.edits[month] for cause in causes):
+            if any(cause.lacks_removal for cause in causes):
                 note = "filled-in-without-removal"
             return ProposedRecalculation(month, review.facts[month], note)
         note = "filled-in-keeping-month"

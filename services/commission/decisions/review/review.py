@@ -10,12 +10,20 @@ from services.commission.benefits.entitlement.eligibility import calculate_advic
 from services.commission.benefits.entitlement.succession import find_earlier_entitlement
 from services.commission.decisions.recalculation.calculation import list_recalculable_months
 from services.commission.decisions.recalculation.corrected_index import get_day_of_decision
-from services.commission.decisions.recalculation.facts import Facts, apply_edits, collect_facts, take_reduction_back
+from services.commission.decisions.recalculation.facts import (
+    Edits,
+    Facts,
+    apply_edits,
+    collect_facts,
+    list_members,
+    take_reduction_back,
+)
 from services.commission.decisions.recalculation.in_force import is_benefit_in_force
 from services.commission.decisions.review.causes import Cause
 from services.commission.decisions.review.changed_answers import AnswerHistory, Recalculation
 from services.commission.decisions.review.domain import ReviewLog
 from services.commission.decisions.review.figures import check_figures
+from services.commission.decisions.review.freed_members import find_causes_of_freed_members, select_members_left_out
 from services.commission.decisions.review.left_out import find_causes_in_months_left_out
 from services.commission.decisions.review.lists import find_benefit_of_list, find_causes_of_list
 from services.commission.decisions.review.members import collect_members, find_member_causes, load_kept_members
@@ -43,6 +51,7 @@ class Review:
 
     - `facts`: each month's facts as they would be with the edits of these causes.
     - `members`: the pseudonyms of the people whose circumstances matter.
+    - `has_left_out_members`: a month lacks a member because another grant covered them.
     - `indexations`: would apply the corrected figures. It is empty unless they are the only cause, only raise sums, and
       change no month whose review was closed.
     - `unlisted_months`: the months that a recalculation changes although no open cause names them. They have become
@@ -53,6 +62,7 @@ class Review:
     causes: list[Cause] = field(default_factory=list)
     facts: dict[date, Facts] = field(default_factory=dict)
     members: list[str] = field(default_factory=list)
+    has_left_out_members: bool = False
     indexations: list[BenefitRecalculated] = field(default_factory=list)
     stopped_since: date = date.max
     unlisted_months: set[date] = field(default_factory=set)
@@ -71,15 +81,15 @@ class Review:
             return []
         return [month for month in cause.edits if not self.log.is_closed(cause.get_key_of_month(month))]
 
-    def is_open(self, cause: Cause) -> bool:
-        return any(month < self.stopped_since for month in self.list_open_months(cause))
+    def select_open_edits(self, cause: Cause) -> dict[date, Edits]:
+        return {month: cause.edits[month] for month in self.list_open_months(cause) if month < self.stopped_since}
 
     def add_latest_open_cause(self, causes_of_period: Sequence[Cause]) -> None:
         """Add only the latest open cause, because a recalculation runs to the end of its period.
 
         The free months of the other causes go into `unlisted_months`.
         """
-        latest = list(filter(self.is_open, causes_of_period))[-1:]
+        latest = list(filter(self.select_open_edits, causes_of_period))[-1:]
         self.add_causes(latest)
         for cause in causes_of_period:
             if cause.kind == "month-freed" and cause not in latest:
@@ -87,10 +97,8 @@ class Review:
 
     def add_causes(self, causes: Iterable[Cause]) -> None:
         for cause in causes:
-            months = self.list_open_months(cause)
-            edits = {month: cause.edits[month] for month in months if month < self.stopped_since}
-            if edits:
-                stopped = tuple(month for month in months if month not in edits)
+            if edits := self.select_open_edits(cause):
+                stopped = tuple(month for month in self.list_open_months(cause) if month not in edits)
                 self.causes.append(replace(cause, edits=edits, stopped_months=stopped))
                 self.facts |= {month: apply_edits(self.facts[month], one) for month, one in edits.items() if one}
 
@@ -168,7 +176,9 @@ async def _add_changed_facts(
     """
     review.facts = dict(history.facts)
     review.members = list(collect_members(history))
+    review.has_left_out_members = any(history.left_out_rows.values())
     review.add_causes(history.iter_causes())
+    review.add_causes(await find_causes_of_freed_members(work, case, history))
     review.add_causes(await find_member_causes(work, case, history, review.facts, last_day))
     outdated = {month for month, facts in review.facts.items() if facts != history.facts[month]}
     reported = {month for cause in review.causes if cause.kind == "member-reported" for month in cause.edits}
@@ -183,11 +193,14 @@ async def _add_changed_facts(
 async def _replay_answers(work: UnitOfWork, case: Case, gives: Giving) -> AnswerHistory:
     months = list_recalculable_months(case, gives)
     history = await _begin_history(work, case, months, get_calculation_of_decision(case).answers)
-    for change in filter(is_recalculation_by_official, list_recalculations(case)):
-        if change.calculation and change.since:
+    changes = list_recalculations(case)
+    for index, change in enumerate(changes):
+        if is_recalculation_by_official(change) and change.calculation and change.since:
             household = case.household if change.household is None else change.household
             facts = collect_facts(case.procedure.form, change.calculation.answers, household)
-            history.recalculate(Recalculation(change.since, facts, change.happened_at, bool(change.undoes)))
+            removed = {one.mark for one in list_members(history.facts[change.since])} - {one.mark for one in household}
+            left_out = await select_members_left_out(work, case, changes[index:], removed)
+            history.recalculate(Recalculation(change.since, facts, change.happened_at, bool(change.undoes), left_out))
     return history
 
 
