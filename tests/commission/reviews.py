@@ -85,8 +85,8 @@ async def read_review_summary(district: District, family: UUID) -> dict[str, str
     return {row["name"]: row["value"] for row in (await find_review_offer(district, family))["says"]}
 
 
-async def follow_review(district: District, family: UUID) -> list[float]:
-    """Send the review's form as it is filled in, until the task has ended. Return the sums in thousands of tenge."""
+async def send_review_forms(district: District, family: UUID) -> None:
+    """Send the review's form as it is filled in, until the task has ended."""
     for _ in range(3):
         if not (offer := await find_review_offer(district, family)):
             break
@@ -100,6 +100,12 @@ async def follow_review(district: District, family: UUID) -> list[float]:
             household=form["household"]["default"],
             reasons="-",
         )
+    assert await find_review_offer(district, family) is None
+
+
+async def follow_review(district: District, family: UUID) -> list[float]:
+    """End the district's only review. Return the sums in thousands of tenge."""
+    await send_review_forms(district, family)
     assert await list_causes(district) == []
     return await get_thousands(district, family)
 

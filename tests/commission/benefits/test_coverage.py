@@ -23,7 +23,7 @@ from tests.commission.families import (
 )
 from tests.commission.lists import load_memorial_days_edition
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
-from tests.commission.reviews import find_review_offer, follow_review, keep, read_review_summary
+from tests.commission.reviews import find_review_offer, keep, read_review_summary, send_review_forms
 from tests.commission.revocations import complain, decide
 from tests.commission.successors import TITLE, get_entitlement, grant, load_current_case, replace_grant
 from tests.support.waiting import eventually
@@ -265,7 +265,7 @@ async def test_form_removes_no_member_from_a_later_month_that_was_left_unchanged
     assert "Оларды шығарыңыз." in (await read_review_summary(district, family))["filled_in"]
     assert await move(district, family, 4) is None
     assert await list_causes(district, family) == ["member-freed"]
-    await follow_review(district, family)
+    await send_review_forms(district, family)
     assert await get_sums(district, family) == {4: 100, 5: 200, 6: 300}
 
 
@@ -287,33 +287,73 @@ class TestMemberWhoWasLeftOut:
     async def test_is_added_to_each_month_that_is_free(self, district: District, parents: UUID, family: UUID) -> None:
         assert await move(district, family, 5, 3) is None
         assert await list_causes(district, family) == ["member-freed"]
-        await follow_review(district, family)
+        await send_review_forms(district, family)
         assert await get_sums(district, family) == {4: 300, 5: 200, 6: 300}
         assert await move(district, parents, 5) is None
         assert await list_causes(district, family) == ["member-freed"]
-        await follow_review(district, family)
+        await send_review_forms(district, family)
         assert await get_sums(district, family) == {4: 300, 5: 300, 6: 300}
 
     async def test_stays_in_a_later_period(self, district: District, family: UUID) -> None:
         assert await move(district, family, 6, CHILD, 3, 4) is None
-        await follow_review(district, family)
+        await send_review_forms(district, family)
         assert await get_sums(district, family) == {4: 300, 5: 200, 6: 400}
 
     async def test_is_not_added_after_an_ordinary_removal(self, district: District, family: UUID) -> None:
         assert await move(district, family, 5, 3) is None
-        await follow_review(district, family)
+        await send_review_forms(district, family)
         assert await move(district, family, 6, 3) is None
         assert await list_causes(district, family) == []
 
-    async def test_is_not_added_after_dying(self, district: District, family: UUID) -> None:
+    async def test_is_added_before_a_covered_month(self, district: District, parents: UUID, family: UUID) -> None:
+        assert await move(district, parents, 6, CHILD) == "member-already-paid-for"
+        assert await move(district, family, 5, 3) is None
+        assert await move(district, parents, 6, CHILD) is None
+        assert await move(district, family, 6, 3) == "recalculation-changes-nothing"
+        assert await move(district, parents, 5) is None
+        await send_review_forms(district, family)
+        assert await get_sums(district, family) == {4: 300, 5: 300, 6: 200}
+
+    async def test_is_not_added_after_leaving_earlier(self, district: District, family: UUID) -> None:
+        assert await move(district, family, 5, 3) is None
+        assert await move(district, family, 4, 3) is None
+        assert await list_causes(district, family) == []
+
+    async def test_is_added_with_corrected_answers(self, district: District, family: UUID) -> None:
+        assert await move(district, family, 5, 3) is None
+        answers = build_answers(3) | {"household.2.share": "50.00"}
+        assert await move(district, family, 4, CHILD, 3, answers=answers) is None
+        await send_review_forms(district, family)
+        assert await get_sums(district, family) == {4: 250, 5: 200, 6: 250}
+
+    async def test_is_added_in_a_successor(self, district: District, parents: UUID, family: UUID) -> None:
+        assert await move(district, family, 5, 3) is None
+        successor = await replace_grant(district, family, "quarter")
+        await send_review_forms(district, successor)
+        assert await get_sums(district, successor) == {4: 300, 5: 200, 6: 300}
+        assert await move(district, parents, 5) is None
+        assert await list_causes(district, successor) == ["member-freed"]
+
+    async def test_is_added_only_if_a_reported_death_was_a_mistake(self, district: District, family: UUID) -> None:
         assert await move(district, family, 5, 3) is None
         district.set_date(5, 20)
         await district.record_circumstance(CHILD, "2016-05-10")
         assert await list_causes(district, family) == []
+        assert await district.lift_circumstance(CHILD, "mistaken") is None
+        await send_review_forms(district, family)
+        assert await get_sums(district, family) == {4: 300, 5: 200, 6: 300}
 
-    async def test_is_added_without_one_who_never_had_another_grant(self, district: District, family: UUID) -> None:
+    async def test_is_added_to_the_month_of_their_death(self, district: District, family: UUID) -> None:
+        assert await move(district, family, 5, 3) is None
+        district.set_date(6, 27)
+        await district.record_circumstance(CHILD, "2016-06-25")
+        fields = (await find_review_offer(district, family))["form"]["properties"]
+        assert (fields["since"]["default"], len(fields["household"]["default"])) == ("2016-06-01", 2)
+
+    async def test_is_added_without_one_who_was_never_covered(self, district: District, family: UUID) -> None:
+        await grant_family(district, 3, what="once")
         assert await move(district, family, 5) is None
-        await follow_review(district, family)
+        await send_review_forms(district, family)
         assert await get_sums(district, family) == {4: 300, 5: 100, 6: 200}
 
 

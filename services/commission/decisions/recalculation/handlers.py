@@ -19,7 +19,11 @@ from services.commission.decisions.recalculation.commands import RecalculateBene
 from services.commission.decisions.recalculation.corrected_index import apply_corrected_index
 from services.commission.decisions.recalculation.documents import sign_recalculation
 from services.commission.decisions.recalculation.hearing import add_outcome_of_hearing, announce_unheard_reduction
-from services.commission.decisions.recalculation.household import accept_household, require_members_not_paid_for
+from services.commission.decisions.recalculation.household import (
+    accept_household,
+    is_split_needed_to_add_member,
+    require_members_not_paid_for,
+)
 from services.commission.decisions.recalculation.in_force import has_recalculable_benefit
 from services.commission.duties import require_not_barred_from_deciding_case
 from shared.case.case import Case
@@ -77,7 +81,8 @@ async def _plan_with_answers(
     gives, calculation = await recalculate_from_month(work, case, entitlement, since, command.answers, household)
     await require_members_not_paid_for(work, case, entitlement, gives, since, household)
     present = (before, find_calculation_of_month(case, since).answers, find_household_of_month(case, since))
-    if (gives, calculation.answers, household) == present:
+    is_unchanged = (gives, calculation.answers, household) == present
+    if is_unchanged and not await is_split_needed_to_add_member(work, case, gives, since):
         raise refusals.RecalculationChangesNothing
     _require_stated_sums_kept(acting, case, command, gives, before)
     return BenefitRecalculated(

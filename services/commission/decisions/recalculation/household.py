@@ -17,7 +17,12 @@ from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.money.coverage import list_periods, list_running_months
 from shared.case.money.payment_status import list_payment_months
-from shared.case.money.recalculations import find_household_of_month, list_months_lost_to_late_start, list_period_starts
+from shared.case.money.recalculations import (
+    find_household_of_month,
+    list_months_lost_to_late_start,
+    list_period_starts,
+    list_recalculations,
+)
 from shared.contracts.commission import Giving
 from shared.contracts.intake import Relative
 from shared.contracts.personal import Personal
@@ -78,6 +83,21 @@ async def find_covered_members(
             member for member in household if any(grant.list_barred_periods(member.mark) & needed for grant in grants)
         ]
     return covered
+
+
+async def is_split_needed_to_add_member(work: UnitOfWork, case: Case, gives: Giving, since: date) -> bool:
+    """Return whether another grant covers a former member in `since`, but not in an earlier month of its period.
+
+    A recalculation runs to the end of its period, so the member can return only once `since` starts a new one.
+    """
+    start = max(one for one in list_period_starts(case) if one <= since)
+    earlier = [month for month in list_payment_months(gives) if start <= month < since]
+    households = [case.household, *(change.household or () for change in list_recalculations(case))]
+    former = {member.mark: member for household in households for member in household}
+    for member in find_household_of_month(case, since):
+        del former[member.mark]
+    covered = await find_covered_members(work, case, gives, tuple(former.values()), [*earlier, since])
+    return any(member not in covered[month] for member in covered[since] for month in earlier)
 
 
 async def require_members_not_paid_for(

@@ -34,6 +34,7 @@ class Cause:
     - `left_on`: the day on which a member left the household, if that is the change.
     - `text`: the code of its text, if that differs from `kind`.
     - `lacks_removal`: covered members must be removed, but `edits` do not, because a later month would lose them too.
+    - `split_at`: a later month of the first month's period, which must start a period of its own before `edits` can be made.
     - `stopped_months`: the months that it would concern too, if they were not stopped.
     """
 
@@ -44,6 +45,7 @@ class Cause:
     left_on: date | None = None
     text: str | None = None
     lacks_removal: bool = False
+    split_at: date | None = None
     stopped_months: tuple[date, ...] = ()
 
     @property

@@ -67,6 +67,7 @@ class AnswerHistory:
         self.changes: list[tuple[Facts, Recalculation]] = []
         self.kept_members: dict[date, dict[str, Relative]] = {}
         self.left_out_rows: dict[str, dict[date, Edits]] = {}
+        self._left_out_earlier: dict[str, dict[date, Edits]] = {}
         self._starts: list[date] = []
         self._expected: dict[date, dict[FactKey, _Expected]] = {month: {} for month in months}
 
@@ -76,6 +77,7 @@ class AnswerHistory:
         If an answer was corrected for the whole benefit, and the successor found yet another value, that one stands.
         """
         self.changes += earlier.changes
+        self._left_out_earlier = earlier._left_out_earlier | earlier.left_out_rows
         first = final[min(final)]
         changed: dict[FactKey, object] = {}
         for month, expected in self._expected.items():
@@ -89,6 +91,9 @@ class AnswerHistory:
         until = min((start for start in (*self._starts, self._late_start) if start > change.since), default=date.max)
         own = [month for month in self.facts if change.since <= month < until]
         before = self.facts[change.since]
+        removed = {member.mark for member in list_members(before)} - {one.mark for one in list_members(change.facts)}
+        left_out_again = {mark for mark in removed if change.since in self._left_out_earlier.get(mark, ())}
+        change = change._replace(left_out=change.left_out | left_out_again)
         self._starts.append(change.since)
         self.changes.append((before, change))
         for key, value in find_edits(before, change.facts).items():
@@ -126,10 +131,23 @@ class AnswerHistory:
     def _expect_from(self, since: date, key: FactKey, old: FactValue | None, new: FactValue | None) -> None:
         """Expect the new value up to the first month that has a value of its own."""
         for month in (month for month in self.facts if month >= since):
+            if month in self.left_out_rows.get(key.row, ()):
+                if self.left_out_rows[key.row][month].get(key) != old:
+                    return
+                self._edit_left_out_row(month, key, new)
+                continue
             expected = self._expected[month].get(key)
             if self.facts[month].get(key) != old and not (expected and expected.value == old):
                 return
             self._expected[month][key] = _Expected(new, len(self._starts))
+
+    def _edit_left_out_row(self, month: date, key: FactKey, value: FactValue | None) -> None:
+        """A member comes back with their latest answers, and not at all if they had left the household by then."""
+        rows = self.left_out_rows[key.row]
+        if key.column:
+            rows[month] = {**rows[month], key: value}
+        elif value is None:
+            del rows[month]
 
     def iter_causes(self) -> Iterator[Cause]:
         for number in sorted({one.recalculation for month in self._expected.values() for one in month.values()}):

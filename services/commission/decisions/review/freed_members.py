@@ -1,17 +1,22 @@
 """Finds the members who were removed so that a left-out month could be paid, and whom no other grant covers."""
 
 from collections.abc import Collection, Sequence
+from datetime import date
 
 from services.commission.benefits.entitlement.grant_coverage import find_linked_applications
+from services.commission.decisions.recalculation.calculation import split_into_periods
 from services.commission.decisions.recalculation.household import find_covered_members
 from services.commission.decisions.review.causes import Cause
 from services.commission.decisions.review.changed_answers import AnswerHistory
 from services.commission.decisions.review.left_out import list_months_left_out
 from services.commission.decisions.review.members import collect_members
 from shared.case.case import Case
+from shared.case.loading import load_case
 from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.payment_status import list_covered_months, list_payment_months
 from shared.case.money.recalculations import get_current_benefit
 from shared.case.successors import get_ids_of_case_and_predecessors
+from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.recalculations import BenefitRecalculated
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -19,30 +24,51 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 async def select_members_left_out(
     work: UnitOfWork, case: Case, changes: Sequence[BenefitRecalculated], removed: Collection[str]
 ) -> frozenset[str]:
-    """Return those of the `removed` pseudonyms that the first of the case's last `changes` removed for another grant.
+    """Return those of the `removed` pseudonyms that the first of `changes` removed because of another grant.
 
-    The reason is not stored. It is assumed if the change began in a left-out month, and the member ever had such a grant.
+    `changes` are the case's last recalculations. The reason is not stored, so it is assumed if the change began in a
+    left-out month that another grant for the member has or had.
     """
-    if not removed or changes[0].undoes:
+    since = changes[0].since
+    if not (removed and since) or changes[0].undoes:
         return frozenset()
-    before = case.copy_with_events(one for one in case.events.values() if all(one.body is not later for later in changes))
+    earlier = (event for event in case.events.values() if all(event.body is not change for change in changes))
+    before = case.copy_with_events(earlier)
     gives = get_current_benefit(before)
-    assert gives
-    definition = get_benefit_definition(case.procedure, gives)
-    if definition.once_for or not definition.family or changes[0].since not in list_months_left_out(before, gives):
+    if not (gives and since in list_months_left_out(before, gives)):
         return frozenset()
-    own = get_ids_of_case_and_predecessors(case)
-    return frozenset([mark for mark in removed if await find_linked_applications(work, case, definition, [mark]) - own])
+    return frozenset([mark for mark in removed if await _was_ever_covered(work, case, gives, mark, since)])
+
+
+async def _was_ever_covered(work: UnitOfWork, case: Case, gives: Giving, mark: str, month: date) -> bool:
+    definition = get_benefit_definition(case.procedure, gives)
+    if definition.once_for or not definition.family:
+        return False
+    needed = list_covered_months(gives, [month])
+    linked = await find_linked_applications(work, case, definition, [mark])
+    for application in sorted(linked - get_ids_of_case_and_predecessors(case)):
+        other = await load_case(work, application)
+        bodies = (event.body for event in other.events.values())
+        versions = (body.gives for body in bodies if isinstance(body, ApplicationDetermined | BenefitRecalculated))
+        if other.procedure.code == case.procedure.code and any(
+            one and one.what == gives.what and needed & list_covered_months(one, list_payment_months(one))
+            for one in versions
+        ):
+            return True
+    return False
 
 
 async def find_causes_of_freed_members(work: UnitOfWork, case: Case, history: AnswerHistory) -> list[Cause]:
+    if not (history.left_out_rows and (gives := get_current_benefit(case))):
+        return []
     causes = []
     for mark, rows in history.left_out_rows.items():
-        gives = get_current_benefit(case)
-        assert gives
         member = collect_members(history)[mark]
-        covered = await find_covered_members(work, case, gives, (member,), rows)
-        if edits := {month: rows[month] for month in sorted(rows) if not covered[month]}:
+        covered = await find_covered_members(work, case, gives, (member,), sorted(rows))
+        if edits := {month: rows[month] for month in covered if not covered[month]}:
+            first = min(edits)
+            barred = [month for month in list_payment_months(gives) if month > first and covered.get(month)]
+            split_at = min(split_into_periods(case, [first, *barred])[0][1:], default=None)
             origin = " ".join([*map(str, edits), mark])
-            causes.append(Cause("member-freed", origin, edits, {"name": member.name.text}))
+            causes.append(Cause("member-freed", origin, edits, {"name": member.name.text}, split_at=split_at))
     return causes

@@ -88,6 +88,8 @@ class _MemberReports:
         if not changes or self.row not in changes[-1][0]:
             return
         before, removal = changes[-1]
+        if self.member.mark in removal.left_out:  # `member-freed` brings them back, without the covered months.
+            return
         row = select_row(before, self.member.mark)
         until = min((reason.since.replace(day=1) for reason in self._list_standing()), default=date.max)
         for reason, lifting in self.recipient.lifted.items():

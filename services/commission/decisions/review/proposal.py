@@ -41,6 +41,8 @@ async def propose_recalculation(work: UnitOfWork, case: Case, review: Review) ->
     note = "filled-in"
     for month in months:
         causes = [cause for cause in review.causes if month in cause.edits]
+        if split_at := min((cause.split_at for cause in causes if cause.split_at), default=None):
+            return ProposedRecalculation(split_at, collect_facts_of_month(case, split_at), "filled-in-to-split-period")
         applied = [one for one in causes if not await _costs_days_of_month(work, case, entitlement, month, one, causes)]
         if applied == causes:
             if any(cause.lacks_removal for cause in causes):

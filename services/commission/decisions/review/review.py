@@ -183,11 +183,25 @@ async def _add_changed_facts(
     outdated = {month for month, facts in review.facts.items() if facts != history.facts[month]}
     reported = {month for cause in review.causes if cause.kind == "member-reported" for month in cause.edits}
     outdated |= reported.intersection(history.kept_members)
+    outdated |= _list_months_of_return_and_departure(review.causes)
     review.causes = [
         replace(cause, edits={month: edits for month, edits in cause.edits.items() if month in outdated})
         for cause in review.causes
         if outdated & cause.edits.keys()
     ]
+
+
+def _list_months_of_return_and_departure(causes: Sequence[Cause]) -> set[date]:
+    """A freed member who left during a month may still count in it, so those two causes do not cancel each other out."""
+    freed = {
+        (month, key) for one in causes if one.kind == "member-freed" for month in one.edits for key in one.edits[month]
+    }
+    return {
+        month
+        for cause in causes
+        for month, edits in cause.edits.items()
+        if cause.left_on and cause.left_on > month and any((month, key) in freed for key in edits)
+    }
 
 
 async def _replay_answers(work: UnitOfWork, case: Case, gives: Giving) -> AnswerHistory:
