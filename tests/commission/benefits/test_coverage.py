@@ -8,7 +8,7 @@ import pytest
 
 from services.commission.decisions.review import subscription
 from services.intake.cases.takeover.claims import find_claim
-from shared.contracts.intake import FigureSet
+from shared.contracts.intake import ApplicantErased, FigureSet
 from tests.commission.calculated import MONTHLY, require_journal_to_agree
 from tests.commission.confirmations import get_waiting_paths
 from tests.commission.district import District
@@ -334,6 +334,15 @@ class TestMemberWhoWasLeftOut:
         assert await move(district, parents, 5) is None
         assert await list_causes(district, successor) == ["member-freed"]
 
+    async def test_is_reviewed_after_the_other_case_is_erased(
+        self, district: District, parents: UUID, family: UUID
+    ) -> None:
+        assert await move(district, family, 5, 3) is None
+        office, person = district.office, (await load_current_case(district, parents)).person
+        await office.vault.delete_key(person)
+        await office.deliver_event("intake", str(person), ApplicantErased(happened_at=office.clock.at))
+        assert await list_causes(district, family) == ["member-freed"]
+
     async def test_is_added_only_if_a_reported_death_was_a_mistake(self, district: District, family: UUID) -> None:
         assert await move(district, family, 5, 3) is None
         district.set_date(5, 20)
@@ -355,6 +364,16 @@ class TestMemberWhoWasLeftOut:
         assert await move(district, family, 5) is None
         await send_review_forms(district, family)
         assert await get_sums(district, family) == {4: 300, 5: 100, 6: 200}
+
+
+async def test_successors_form_starts_with_the_month_that_loses_a_covered_member(district: District) -> None:
+    family = await grant_family(district, 1, CHILD, 3, what="quarter")
+    assert await move(district, family, 5) is None
+    assert await move(district, family, 4, 3) is None
+    assert await move(district, await grant_family(district, 0, what="quarter"), 5, 3) is None
+    successor = await replace_grant(district, family, "quarter")
+    await send_review_forms(district, successor)
+    assert await get_sums(district, successor) == {4: 200, 5: 100, 6: 100}
 
 
 async def test_member_who_was_left_out_of_one_month_is_still_reviewed(district: District) -> None:

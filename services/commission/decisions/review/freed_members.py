@@ -41,21 +41,25 @@ async def select_members_left_out(
 
 
 async def _was_ever_covered(work: UnitOfWork, case: Case, gives: Giving, mark: str, month: date) -> bool:
+    """An erased case no longer shows its months, so it counts for all of them."""
     definition = get_benefit_definition(case.procedure, gives)
     if definition.once_for or not definition.family:
         return False
     needed = list_covered_months(gives, [month])
-    linked = await find_linked_applications(work, case, definition, [mark])
-    for application in sorted(linked - get_ids_of_case_and_predecessors(case)):
-        other = await load_case(work, application)
-        bodies = (event.body for event in other.events.values())
-        versions = (body.gives for body in bodies if isinstance(body, ApplicationDetermined | BenefitRecalculated))
-        if other.procedure.code == case.procedure.code and any(
-            one and one.what == gives.what and needed & list_covered_months(one, list_payment_months(one))
-            for one in versions
-        ):
-            return True
-    return False
+    linked = await find_linked_applications(work, case, definition, [mark]) - get_ids_of_case_and_predecessors(case)
+    others = [await load_case(work, application) for application in sorted(linked)]
+    return any(
+        other.is_erased or needed & _list_months_ever_granted(other, gives.what)
+        for other in others
+        if other.procedure.code == case.procedure.code
+    )
+
+
+def _list_months_ever_granted(case: Case, benefit: str) -> set[date]:
+    bodies = (event.body for event in case.events.values())
+    versions = (body.gives for body in bodies if isinstance(body, ApplicationDetermined | BenefitRecalculated))
+    granted = (gives for gives in versions if gives and gives.what == benefit)
+    return {month for gives in granted for month in list_covered_months(gives, list_payment_months(gives))}
 
 
 async def find_causes_of_freed_members(work: UnitOfWork, case: Case, history: AnswerHistory) -> list[Cause]:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.decisions.recalculation.available_commands import REFUSALS_OF_EXAMPLE
-from services.commission.decisions.recalculation.calculation import recalculate_from_month
+from services.commission.decisions.recalculation.calculation import recalculate_from_month, split_into_periods
 from services.commission.decisions.recalculation.facts import (
     Facts,
     apply_edits,
@@ -18,6 +18,7 @@ from services.commission.decisions.recalculation.facts import (
     collect_facts_of_month,
     list_members,
 )
+from services.commission.decisions.recalculation.household import find_covered_members
 from services.commission.decisions.review.causes import Cause
 from services.commission.decisions.review.review import Review
 from shared.case.case import Case
@@ -43,6 +44,8 @@ async def propose_recalculation(work: UnitOfWork, case: Case, review: Review) ->
         causes = [cause for cause in review.causes if month in cause.edits]
         if split_at := min((cause.split_at for cause in causes if cause.split_at), default=None):
             return ProposedRecalculation(split_at, collect_facts_of_month(case, split_at), "filled-in-to-split-period")
+        if await _must_wait_for_later_month(work, case, entitlement, review, month, months):
+            continue
         applied = [one for one in causes if not await _costs_days_of_month(work, case, entitlement, month, one, causes)]
         if applied == causes:
             if any(cause.lacks_removal for cause in causes):
@@ -52,6 +55,17 @@ async def propose_recalculation(work: UnitOfWork, case: Case, review: Review) ->
         if applied:
             return ProposedRecalculation(month, _apply_causes(case, month, applied), note)
     return ProposedRecalculation(months[-1], review.facts[months[-1]], "filled-in-for-last-month")
+
+
+async def _must_wait_for_later_month(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, review: Review, month: date, outdated: list[date]
+) -> bool:
+    """The month's household would be refused if it ran on into a month that is to lose a covered member."""
+    period = split_into_periods(case, [one for one in outdated if one >= month])[0]
+    if not (later := [one for one in period if review.facts[one] != review.facts[month]]):
+        return False
+    covered = await find_covered_members(work, case, entitlement.gives, list_members(review.facts[month]), later)
+    return any(covered.values())
 
 
 async def _costs_days_of_month(
