@@ -3,6 +3,7 @@
 A permanent ground, such as death, applies to the person. It has the same effect as when it is reported to the office.
 """
 
+from collections.abc import Iterator
 from datetime import timedelta
 from uuid import UUID
 
@@ -113,28 +114,36 @@ async def resume_stopped_benefit(
     work: UnitOfWork, case: Case, entitlement: Entitlement, command: ResumePayments, by: UUID
 ) -> None:
     """Resume a stopped benefit in the name of the official `by`. Raises the same errors as `resume_payments`."""
-    if not (reports := _select_reports_to_undo(case, entitlement, command)):
+    chain = await load_chain(work, case, entitlement)
+    if not (reports := _select_reports_to_undo(chain, entitlement, command)):
         raise UnknownStop if command.stop else BenefitStopReasonNotRecorded
     mistakes = [ReasonToStopBenefits(report.ground, report.arose, by) for report in reports]
     # Undoing the first report may put another stop in force, which hides the complaint.
-    is_quashed = is_undoing_awaited(await load_chain(work, case, entitlement), mistakes[0])
+    is_quashed = is_undoing_awaited(chain, mistakes[0])
     for mistake in mistakes:
         chain = await load_chain(work, case, entitlement)
         await resume_chain(work, chain, mistake, command.reason, is_quashed=is_quashed)
         await retract_ground_if_permanent(work, case, entitlement, mistake, command.reason)
 
 
-def _select_reports_to_undo(case: Case, entitlement: Entitlement, command: ResumePayments) -> list[PaymentStop]:
+def _select_reports_to_undo(chain: BenefitChain, entitlement: Entitlement, command: ResumePayments) -> list[PaymentStop]:
     """Without an id, the command means a revocation's stop, or else the quashed one, or else the ground's earliest report."""
     if command.stop:
         return [report for report in entitlement.list_reports_of_stop(command.stop) if report.ground == command.ground]
     if (revoked := entitlement.revocation_stop) and revoked.ground == command.ground:
         return [revoked]
-    for quashed in list_quashed_stops_awaiting_resumption(case):
-        if quashed.ground == command.ground and (reports := entitlement.list_reports_of_stop(get_stop_id(quashed))):
-            return reports
+    for report in _iter_quashed_reports(chain):
+        if report.ground == command.ground and (own := entitlement.find_payment_stop(report.ground, report.arose)):
+            return entitlement.list_reports_of_stop(entitlement.stop_entries[own].id)
     earliest = entitlement.find_payment_stop(command.ground)
     return [earliest] if earliest else []
+
+
+def _iter_quashed_reports(chain: BenefitChain) -> Iterator[PaymentStop]:
+    """The complaint may be in a cancelled case, whose successor has the same reports."""
+    for case, entitlement in chain.links:
+        for quashed in list_quashed_stops_awaiting_resumption(case):
+            yield from entitlement.list_reports_of_stop(get_stop_id(quashed)) if entitlement else ()
 
 
 async def retract_ground_if_permanent(

@@ -1,0 +1,17 @@
+- {do: take-over, enter: {of: direct, number: person-2, iban: account-7, kind: case, step: determine, received_on: '2026-10-05'}, name: B}
+- {do: grant-service, at: commission B}
+- {do: notify, at: notification B}
+- {do: send-registry, at: payments}
+- {do: set-budget, at: payments, enter: {amount: '20000'}}
+- {do: wait, enter: {days: 1}}
+- {do: send-registry, at: payments}
+- {do: wait, enter: {days: 35}}
+- {do: complain, by: applicant, at: intake B}
+- {do: satisfy-complaint, at: intake B}
+- {do: register-complaint, by: colleague, at: intake B, enter: {about: decision, text: Text}}
+- {do: satisfy-complaint, at: intake B}
+- {do: grant-service, at: commission B2}
+- {do: notify, at: notification B2}
+- {do: wait, enter: {days: 20}}
+- {do: stop-payments, at: benefit B2}
+- {do: take-stop-back, at: benefit B2}
