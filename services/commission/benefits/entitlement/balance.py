@@ -245,7 +245,9 @@ class EntitlementBalance:
         return tuple(payment.ordinal for payment in self.sent_payments if payment.at.astimezone(zone).date() <= arose)
 
     def list_months_claimed_by_stop(self, arose: date, spared: Collection[int], *, keeps_month: bool) -> set[date]:
-        paid = {*self.withheld_sums, *(one.month for one in self.unreturned_payments if one.ordinal not in spared)}
+        """A refund is the recipient's own money, so no stop claims it."""
+        claimable = (one for one in self.unreturned_payments if one.ordinal not in spared and one.sum > one.refund)
+        paid = {*self.withheld_sums, *(one.month for one in claimable)}
         return {month for month in paid if month >= self.calculate_benefit_stop_date(arose, keeps_month=keeps_month)}
 
     def calculate_benefit_stop_date(self, arose: date, *, keeps_month: bool = False) -> date:

@@ -1,0 +1,17 @@
+- {do: wait, enter: {days: 30}}
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today, household: [person-4], project.title: A}, name: A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: stop-payments, at: benefit A, undo: true}
+- {do: wait, enter: {days: 30}}
+- {do: record-surplus, at: benefit A, enter: {'on': day-30, sum: '700', reference: PP-23, surplus_confirmed: true}}
+- {do: draw-pay-list, at: payments}
+- {do: intend-demand, at: intake A}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: demand-repayment, at: intake A}
+- {do: write-off-debt, at: benefit A}
+- {do: wait, enter: {days: 30}}
+- {do: wait, enter: {days: 29}}
+- {do: record-sent-back, at: benefit A, enter: {month: '2026-12-01', sent_on: day-112, 'on': day-89}}
+- {do: undo-sent-back, by: colleague, at: benefit A}
