@@ -126,7 +126,9 @@ async def resume_stopped_benefit(
         await retract_ground_if_permanent(work, case, entitlement, mistake, command.reason)
 
 
-def _select_reports_to_undo(chain: BenefitChain, entitlement: Entitlement, command: ResumePayments) -> list[PaymentStop]:
+def _select_reports_to_undo(
+    chain: BenefitChain, entitlement: Entitlement, command: ResumePayments
+) -> list[PaymentStop]:
     """Without an id, the command means a revocation's stop, or else the quashed one, or else the ground's earliest report."""
     if command.stop:
         return [report for report in entitlement.list_reports_of_stop(command.stop) if report.ground == command.ground]
