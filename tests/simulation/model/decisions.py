@@ -169,6 +169,10 @@ class Decider:
     def index(self) -> None:
         """If the formula fails in one of a period's provisional months, they all stay provisional."""
         decision = self.chain.decisions[-1]
+        if decision.start in decision.provisional:  # The first month's line corrects nothing when it is first entered.
+            for month in decision.provisional & decision.figures.keys():
+                first_line = self.find_figures(decision, month).first_line
+                decision.figures[month] = decision.figures[month]._replace(first_line=first_line)
         decision.provisional -= {
             month for month in decision.kept_sums if self._has_line(month) and self._is_frozen(month)
         }
