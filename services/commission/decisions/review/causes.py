@@ -33,8 +33,8 @@ class Cause:
     - `params`: the placeholders of its text.
     - `left_on`: the day on which a member left the household, if that is the change.
     - `text`: the code of its text, if that differs from `kind`.
-    - `lacks_removal`: covered members must be removed, but `edits` do not, because a later month would lose them too.
-    - `split_at`: a later month of the first month's period, which must start a period of its own before `edits` can be made.
+    - `lacks_removal`: the official must remove the covered members. `edits` keep them, because a later month would fall.
+    - `split_at`: the month that must start a new period first, because another grant covers the added member in it.
     - `stopped_months`: the months that it would concern too, if they were not stopped.
     """
 

@@ -60,7 +60,7 @@ async def propose_recalculation(work: UnitOfWork, case: Case, review: Review) ->
 async def _must_wait_for_later_month(
     work: UnitOfWork, case: Case, entitlement: Entitlement, review: Review, month: date, outdated: list[date]
 ) -> bool:
-    """The month's household would be refused if it ran on into a month that is to lose a covered member."""
+    """Return whether a later month of the period must first lose a member whom another grant covers."""
     period = split_into_periods(case, [one for one in outdated if one >= month])[0]
     if not (later := [one for one in period if review.facts[one] != review.facts[month]]):
         return False
