@@ -10,6 +10,7 @@ from shared.contracts.canonical import canonical
 from shared.contracts.commission import Giving, GrantStopped, PaymentMade
 from shared.contracts.money import Standing
 from shared.contracts.personal import Personal
+from shared.kernel.checks.catch_up import wait_until_subscriptions_caught_up
 from shared.procedure.editions import load_all_editions, parse_edition
 from tests.intake.agencies.feed.reading import read_to_the_end
 from tests.intake.agencies.readings import CASES, get_status, look_up
@@ -92,6 +93,8 @@ async def test_erasure_reaches_exactly_the_agencies_that_had_the_person(counter,
     assert (await workplace.get(f"{path}/application"))["applicant"]["number"] == IIN
     await agencies[0].change(rights=["cases"], procedures=[IDEAS_PROCEDURE])
 
+    # A disclosure that is handled after the erasure tells its agency in a commit of its own.
+    assert await wait_until_subscriptions_caught_up(counter.node.store, counter.node.event_handler_runner.name)
     case.move_clock("2026-05-06 10:00")
     await counter.operator.command(f"{PREFIX}/persons/{case.account}/erasure")
 
