@@ -23,7 +23,13 @@ from tests.commission.families import (
 )
 from tests.commission.lists import load_memorial_days_edition
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
-from tests.commission.reviews import find_review_offer, keep, read_review_summary, send_review_forms
+from tests.commission.reviews import (
+    find_review_offer,
+    is_named_before_payment,
+    keep,
+    read_review_summary,
+    send_review_forms,
+)
 from tests.commission.revocations import complain, decide
 from tests.commission.successors import TITLE, get_entitlement, grant, load_current_case, replace_grant
 from tests.support.waiting import eventually
@@ -287,6 +293,7 @@ class TestMemberWhoWasLeftOut:
     async def test_is_added_to_each_month_that_is_free(self, district: District, parents: UUID, family: UUID) -> None:
         assert await move(district, family, 5, 3) is None
         assert await list_causes(district, family) == ["member-freed"]
+        assert await is_named_before_payment(district)
         await send_review_forms(district, family)
         assert await get_sums(district, family) == {4: 300, 5: 200, 6: 300}
         assert await move(district, parents, 5) is None

@@ -30,6 +30,7 @@ from tests.commission.reviews import (
     enter_figure,
     follow_review,
     get_thousands,
+    is_named_before_payment,
     keep,
     list_causes,
     recalculate,
@@ -72,6 +73,7 @@ async def test_benefit_follows_a_members_circumstance(
     assert await follow_review(district, family) == [60, 20, 20]
     assert await district.lift_circumstance(SPOUSE, why, ground) is None
     assert await list_causes(district) == ["report-withdrawn"]
+    assert await is_named_before_payment(district)
     assert await follow_review(district, family) == restored
 
 

@@ -19,9 +19,11 @@ create index on views.benefit_reviews(figures, last_figure_day)"""
 REVIEW_TABLES = SequentialTables("benefit_reviews", 10, CREATE_TABLE_SQL)
 MAY_FALL_SQL = (
     "select number from views.benefit_reviews where kinds <> '{}' and provider = $1 and not can_be_raised"
-    " and kinds && '{member-reported,figure-corrected,recalculation-not-repeated,answer-not-carried-on,list-outdated}'"
+    " and kinds && '{member-reported,report-withdrawn,member-freed,figure-corrected,recalculation-not-repeated,"
+    "answer-not-carried-on,list-outdated}'"
     " and ($3::text[] is null or number = any($3)) order by number desc limit $2"
 )
+"""A member who returns can lower a sum too, because their income counts again."""
 MAX_BENEFITS_PER_WARNING = 20
 
 
