@@ -63,11 +63,13 @@ def _list_months_ever_granted(case: Case, benefit: str) -> set[date]:
 
 
 async def find_causes_of_freed_members(work: UnitOfWork, case: Case, history: AnswerHistory) -> list[Cause]:
-    if not (history.left_out_rows and (gives := get_current_benefit(case))):
+    rows_by_mark = {mark: rows for mark, rows in history.left_out_rows.items() if rows}
+    if not (rows_by_mark and (gives := get_current_benefit(case))):
         return []
+    members = collect_members(history)
     causes = []
-    for mark, rows in history.left_out_rows.items():
-        member = collect_members(history)[mark]
+    for mark, rows in rows_by_mark.items():
+        member = members[mark]
         covered = await find_covered_members(work, case, gives, (member,), sorted(rows))
         if edits := {month: rows[month] for month in covered if not covered[month]}:
             first = min(edits)
