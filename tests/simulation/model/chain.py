@@ -49,6 +49,7 @@ class Decision:
     A plain sum is `count` times `mci`.
     `changes` has each recalculation, followed by the older ones that were undone after it. `overlooked` has the months
     that lack an earlier period's or case's change, each with the people and columns that it lacks.
+    `waiting_members` has the months from which the last recalculation removed members whom another grant covered.
     """
 
     case: str
@@ -69,6 +70,7 @@ class Decision:
     kept_sums: Sums = field(default_factory=dict)
     kept_people: dict[date, set[str]] = field(default_factory=dict)
     overlooked: dict[date, set[tuple[str, str]]] = field(default_factory=dict)
+    waiting_members: dict[date, set[str]] = field(default_factory=dict)
 
     def get_family(self, slot: date) -> Family:
         return self.families[max(since for since in self.families if since <= slot)]
@@ -145,6 +147,7 @@ class Chain:
     demand and each voluntary return takes from the grant, and `paid_by_contract` what the office knows to be paid and
     not repaid. `withdrawn` is the last decision that was taken back, whose stops can still be contested.
     `in_force_since_quashing` is the sum of the contracts that were signed or restored while others await their restoration.
+    `ever_listed` has the people of all decisions, even of those that were taken back.
     """
 
     kind: str
@@ -153,6 +156,7 @@ class Chain:
     added_mci: int
     decisions: list[Decision] = field(default_factory=list)
     withdrawn: Decision | None = None
+    ever_listed: set[str] = field(default_factory=set)
     stops: set[Stop] = field(default_factory=set)
     undone: set[Stop] = field(default_factory=set)
     quashed: set[Stop] = field(default_factory=set)

@@ -166,13 +166,17 @@ class Decider:
             raise Objection("the formula's amount is negative")
         return total
 
-    def index(self) -> None:
-        """If the formula fails in one of a period's provisional months, they all stay provisional."""
+    def accept_first_line(self, quarter: date) -> None:
+        """The first month's line corrects nothing when it is first entered."""
         decision = self.chain.decisions[-1]
-        if decision.start in decision.provisional:  # The first month's line corrects nothing when it is first entered.
+        if decision.start in decision.provisional and law.get_quarter(decision.start) == quarter:
             for month in decision.provisional & decision.figures.keys():
                 first_line = self.find_figures(decision, month).first_line
                 decision.figures[month] = decision.figures[month]._replace(first_line=first_line)
+
+    def index(self) -> None:
+        """If the formula fails in one of a period's provisional months, they all stay provisional."""
+        decision = self.chain.decisions[-1]
         decision.provisional -= {
             month for month in decision.kept_sums if self._has_line(month) and self._is_frozen(month)
         }
@@ -215,10 +219,14 @@ class Decider:
             raise Objection("the poverty line is not entered")
         end = min((start for start in decision.families if start > since), default=date.max)
         decision.overlooked.clear()
+        removed = set(current.get_family(since).people) - set(family.people)
+        may_be_covered = set[str]()
+        if since in current.left_out:
+            may_be_covered = removed & {person for other in self.others for person in other.ever_listed}
+        covered = may_be_covered & self.find_covered_elsewhere(current, since)
+        decision.waiting_members = {month: covered for month in months if since <= month < end}
         later = decision.families.get(end) if since >= min(decision.first_sums) else None
         if later and (lacking := later.find_lacking_edits(current.get_family(since), family)):
-            removed = set(current.get_family(since).people) - set(family.people)
-            may_be_covered = removed if since in current.left_out else set()
             decision.overlooked[end] = {(person, cell) for person, cell in lacking if person not in may_be_covered}
         decision.families[since] = family
         is_refused = self._is_refused(decision, since)
@@ -293,6 +301,7 @@ class Decider:
                 elif not family.find_edits(change.before.get_family(month)):
                     _restore_final_sum(decision, change.before, month)
         decision.overlooked.clear()
+        decision.waiting_members.clear()
         return decision
 
     def _restore_family(self, month: date, changes: list[Change]) -> Family:

@@ -87,6 +87,9 @@ class Ledger:
         """Raises Objection if the law forbids it."""
         earlier = [(chain, deepcopy(chain)) for chain in self.chains.values() if chain.write_offs]
         getattr(self, fact.name)(fact)
+        for chain in self.chains.values():
+            for decision in chain.decisions[-1:]:
+                chain.ever_listed.update(*(family.people for family in decision.families.values()))
         for person, stop in self.reports:
             for chain in self._list_chains_of(person):
                 if chain.is_reached_by(stop) and not chain.was_paid_in_full_by(stop.day):
@@ -113,10 +116,12 @@ class Ledger:
 
     def enter_poverty_line(self, fact: Fact) -> None:
         quarter = law.get_quarter(fact.get_date("since"))
+        is_first = quarter not in self.lines
         self.lines[quarter] = Decimal(fact.body["tenge"])
-        for chain in self.chains.values():
-            if chain.decisions:
-                self.build_decider(chain).index()
+        for decider in (self.build_decider(chain) for chain in self.chains.values() if chain.decisions):
+            if is_first:
+                decider.accept_first_line(quarter)
+            decider.index()
 
     def correct_mci(self, fact: Fact) -> None:
         self.corrected_mci[fact.body["of"]] = int(fact.body["tenge"])
@@ -144,6 +149,7 @@ class Ledger:
     def _list_causes_in_months(self, decider: Decider) -> set[str]:
         decision = decider.chain.decisions[-1]
         outdated = decider.list_outdated_months()
+        reported = {person for person, _ in self.reports}
         causes = {name_month_left_out(month, covered) for month, covered in decider.list_payable_months_left_out()}
         for month in decider.chain.entitled:
             causes |= self._name_deaths_of_members(decider.chain, month, before=month)
@@ -155,6 +161,9 @@ class Ledger:
                 causes.add(f"the formula fails in the period of {month:%Y-%m}")
             if self._lacks_a_change(decision, month):
                 causes.add(f"{month:%Y-%m} of {decision.case} lacks a change")
+            if waiting := decision.waiting_members.get(month):
+                freed = waiting - decider.find_covered_elsewhere(decision, month) - reported
+                causes.update(f"{month:%Y-%m} lacks the freed member {person}" for person in freed)
             if month in outdated:  # An official reviews a correction once, even if a stopped month resumes later.
                 figures = zip(decision.figures[month], decider.find_corrected_figures(month), strict=True)
                 causes.update(f"the figure {used} is now {present}" for used, present in figures if used != present)
@@ -177,6 +186,7 @@ class Ledger:
         chain = self.get_chain(fact)
         chain.reviewed |= self.list_causes_for_review(chain)
         if chain.kind == "calculated" and chain.decisions:
+            chain.decisions[-1].waiting_members.clear()
             decider = self.build_decider(chain)
             shown = [covered for _, covered in decider.list_payable_months_left_out()]
             unstopped = replace(decider, chain=replace(chain, stops=set())).list_payable_months_left_out()

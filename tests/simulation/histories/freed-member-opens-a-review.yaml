@@ -1,0 +1,15 @@
+- {do: register, at: counter calculated, enter: {applicant.number: person-1, household: []}, name: A}
+- {do: file-report, at: expertise A}
+- {do: grant-service, at: commission A}
+- {do: notify, at: notification A}
+- {do: recalculate-benefit, at: commission A, enter: {since: day+30, household: [person-2]}}
+- {do: recalculate-benefit, at: commission A, enter: {since: day+60, household: [], announce: true}}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: recalculate-benefit, at: commission A, enter: {since: day+60, household: [], announce: false}}
+- {do: register, at: counter calculated, enter: {applicant.number: person-5, household: [person-2]}, name: B}
+- {do: file-report, at: expertise B}
+- {do: grant-service, at: commission B}
+- {do: notify, at: notification B}
+- {do: recalculate-benefit, at: commission B, enter: {since: day+30, household: [], announce: true}}
+- {do: waive-hearing, by: applicant, at: intake B}
+- {do: recalculate-benefit, at: commission B, enter: {since: day+30, household: [], announce: false}}
