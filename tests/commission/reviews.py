@@ -70,9 +70,11 @@ async def list_causes(district: District) -> list[str]:
     return [kind for item in page["items"] for kind in item["kinds"]]
 
 
-async def is_named_before_payment(district: District) -> bool:
-    """Return whether the pay list's form names a benefit under review."""
-    return "under_review" in str(await district.office.get_json(EXECUTOR, f"{district.payments_path}/commands"))
+async def is_named_before_payment(district: District, family: UUID) -> bool:
+    """Return whether the pay list's form warns of this benefit's review."""
+    offers = await district.office.get_json(EXECUTOR, f"{district.payments_path}/commands")
+    named = [line["value"] for offer in offers for line in offer["says"] if line["name"] == "under_review"]
+    return (await load_current_case(district, family)).registered.number in named
 
 
 async def get_thousands(district: District, family: UUID) -> list[float]:

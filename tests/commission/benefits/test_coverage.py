@@ -293,7 +293,7 @@ class TestMemberWhoWasLeftOut:
     async def test_is_added_to_each_month_that_is_free(self, district: District, parents: UUID, family: UUID) -> None:
         assert await move(district, family, 5, 3) is None
         assert await list_causes(district, family) == ["member-freed"]
-        assert await is_named_before_payment(district)
+        assert await is_named_before_payment(district, family)
         await send_review_forms(district, family)
         assert await get_sums(district, family) == {4: 300, 5: 200, 6: 300}
         assert await move(district, parents, 5) is None

@@ -73,7 +73,7 @@ async def test_benefit_follows_a_members_circumstance(
     assert await follow_review(district, family) == [60, 20, 20]
     assert await district.lift_circumstance(SPOUSE, why, ground) is None
     assert await list_causes(district) == ["report-withdrawn"]
-    assert await is_named_before_payment(district)
+    assert await is_named_before_payment(district, family)
     assert await follow_review(district, family) == restored
 
 

@@ -19,11 +19,10 @@ create index on views.benefit_reviews(figures, last_figure_day)"""
 REVIEW_TABLES = SequentialTables("benefit_reviews", 10, CREATE_TABLE_SQL)
 MAY_FALL_SQL = (
     "select number from views.benefit_reviews where kinds <> '{}' and provider = $1 and not can_be_raised"
-    " and kinds && '{member-reported,report-withdrawn,member-freed,figure-corrected,recalculation-not-repeated,"
-    "answer-not-carried-on,list-outdated}'"
+    " and not kinds <@ '{refusal-outdated,refusal-not-calculated,member-covered-elsewhere,month-freed}'"
     " and ($3::text[] is null or number = any($3)) order by number desc limit $2"
 )
-"""A member who returns can lower a sum too, because their income counts again."""
+"""The listed causes concern only money that was not granted. Any other can lower a sum, even a member who returns."""
 MAX_BENEFITS_PER_WARNING = 20
 
 
