@@ -147,7 +147,7 @@ class Chain:
     demand and each voluntary return takes from the grant, and `paid_by_contract` what the office knows to be paid and
     not repaid. `withdrawn` is the last decision that was taken back, whose stops can still be contested.
     `in_force_since_quashing` is the sum of the contracts that were signed or restored while others await their restoration.
-    `ever_listed` has the people of all decisions, even of those that were taken back.
+    `ever_listed` and `ever_granted` have the people and slots of all decisions, even of those that were taken back.
     """
 
     kind: str
@@ -157,6 +157,7 @@ class Chain:
     decisions: list[Decision] = field(default_factory=list)
     withdrawn: Decision | None = None
     ever_listed: set[str] = field(default_factory=set)
+    ever_granted: set[date] = field(default_factory=set)
     stops: set[Stop] = field(default_factory=set)
     undone: set[Stop] = field(default_factory=set)
     quashed: set[Stop] = field(default_factory=set)
@@ -270,9 +271,14 @@ class Chain:
             self.case_by_stop[stop] = self.decisions[-1].case
         self.stops.add(stop)
 
+    def remember(self, decision: Decision) -> None:
+        self.ever_listed.update(*(family.people for family in decision.families.values()))
+        self.ever_granted.update(decision.sums)
+
     def decide(self, decision: Decision) -> None:
         """The stops that were entered under a mistaken decision follow the corrected one."""
         self.decisions.append(decision)
+        self.remember(decision)
         own = {stop for stop in self.stops if self.case_by_stop.get(stop) == decision.case}
         if ONCE in decision.sums:
             self.late_stops |= own

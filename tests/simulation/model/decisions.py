@@ -50,6 +50,10 @@ class Decider:
     def find_covered_elsewhere(self, decision: Decision, month: date) -> set[str]:
         return {person for _, slot, covered in self._iter_rivals(decision) if slot == month for person in covered}
 
+    def find_freed_members(self, month: date) -> set[str]:
+        decision = self.chain.decisions[-1]
+        return decision.waiting_members.get(month, set()) - self.find_covered_elsewhere(decision, month)
+
     def is_taken(self, decision: Decision, slot: date) -> bool:
         is_yearly = self.chain.kind != "calculated"
         rivals = self.list_rivals(decision, decision.get_people(slot))
@@ -222,7 +226,8 @@ class Decider:
         removed = set(current.get_family(since).people) - set(family.people)
         may_be_covered = set[str]()
         if since in current.left_out:
-            may_be_covered = removed & {person for other in self.others for person in other.ever_listed}
+            holders = (other for other in self.others if since in other.ever_granted)
+            may_be_covered = removed & {person for other in holders for person in other.ever_listed}
         covered = may_be_covered & self.find_covered_elsewhere(current, since)
         decision.waiting_members = {month: covered for month in months if since <= month < end}
         later = decision.families.get(end) if since >= min(decision.first_sums) else None

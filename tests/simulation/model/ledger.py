@@ -87,9 +87,6 @@ class Ledger:
         """Raises Objection if the law forbids it."""
         earlier = [(chain, deepcopy(chain)) for chain in self.chains.values() if chain.write_offs]
         getattr(self, fact.name)(fact)
-        for chain in self.chains.values():
-            for decision in chain.decisions[-1:]:
-                chain.ever_listed.update(*(family.people for family in decision.families.values()))
         for person, stop in self.reports:
             for chain in self._list_chains_of(person):
                 if chain.is_reached_by(stop) and not chain.was_paid_in_full_by(stop.day):
@@ -161,9 +158,8 @@ class Ledger:
                 causes.add(f"the formula fails in the period of {month:%Y-%m}")
             if self._lacks_a_change(decision, month):
                 causes.add(f"{month:%Y-%m} of {decision.case} lacks a change")
-            if waiting := decision.waiting_members.get(month):
-                freed = waiting - decider.find_covered_elsewhere(decision, month) - reported
-                causes.update(f"{month:%Y-%m} lacks the freed member {person}" for person in freed)
+            freed = decider.find_freed_members(month) - reported
+            causes.update(f"{month:%Y-%m} lacks the freed member {person}" for person in freed)
             if month in outdated:  # An official reviews a correction once, even if a stopped month resumes later.
                 figures = zip(decision.figures[month], decider.find_corrected_figures(month), strict=True)
                 causes.update(f"the figure {used} is now {present}" for used, present in figures if used != present)
@@ -186,8 +182,10 @@ class Ledger:
         chain = self.get_chain(fact)
         chain.reviewed |= self.list_causes_for_review(chain)
         if chain.kind == "calculated" and chain.decisions:
-            chain.decisions[-1].waiting_members.clear()
             decider = self.build_decider(chain)
+            waiting = chain.decisions[-1].waiting_members
+            freed = {person for month in waiting for person in decider.find_freed_members(month)}
+            waiting |= {month: people - freed for month, people in waiting.items()}
             shown = [covered for _, covered in decider.list_payable_months_left_out()]
             unstopped = replace(decider, chain=replace(chain, stops=set())).list_payable_months_left_out()
             chain.reviewed |= {name_month_left_out(month, covered) for month, covered in unstopped if covered in shown}
@@ -229,6 +227,7 @@ class Ledger:
         if chain.kind == "calculated":
             chain.decisions[0].start = slots[0]
             chain.decisions[0].first_sums = dict(sums)
+            chain.remember(chain.decisions[0])
         if row["kind"] == "contract":
             chain.paid_by_contract[fact.case] = Decimal(row.get("paid") or 0)
         if "benefit" in row:
@@ -342,6 +341,7 @@ class Ledger:
     def _replace_sums(self, chain: Chain, decision: Decision, is_undoing: bool) -> None:
         before = Counter(chain.decisions[-1].sums)
         chain.decisions[-1] = decision
+        chain.remember(decision)
         if self.policies.get("four-eyes") or chain.unconfirmed:
             chain.unconfirmed += Counter(decision.sums) - before
             if not is_undoing:
