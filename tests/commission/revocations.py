@@ -27,14 +27,16 @@ async def revoke(office: CommissionDriver, application: UUID) -> None:
     await _deliver(office, application, GrantRevoked(happened_at=AT, announcement=uuid4(), reasons=reasons))
 
 
-async def demand_part(office: CommissionDriver, application: UUID, repay_by: datetime = AT) -> None:
+async def demand_part(
+    office: CommissionDriver, application: UUID, repay_by: datetime = AT, tenge: str = "100.00"
+) -> None:
     reasons = Personal(person=(await office.load_case(application)).person, text="-")
     times = dict.fromkeys(("happened_at", "told_at", "object_until", "revoke_from"), AT)
-    await _deliver(office, application, DemandIntended(ground="", reasons=reasons, debt="100.00", **times))
+    await _deliver(office, application, DemandIntended(ground="", reasons=reasons, debt=tenge, **times))
     events = (await office.load_case(application)).events.values()
     [announcement] = [event.id for event in events if isinstance(event.body, DemandIntended)]
     decision = RepaymentDemanded(
-        happened_at=AT, announcement=announcement, sum="100.00", repay_by=repay_by, reasons=reasons
+        happened_at=AT, announcement=announcement, sum=tenge, repay_by=repay_by, reasons=reasons
     )
     await _deliver(office, application, decision)
 

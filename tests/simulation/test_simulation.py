@@ -25,6 +25,7 @@ ERROR_CODES_BY_HISTORY = {
     "revoked-grant-is-not-resumed": ["grant-is-revoked"],
     "successor-stays-in-the-register": [],
     "stopped-successor-cannot-switch-to-a-granted-benefit": ["given-already"],
+    "sum-that-awaits-a-claim-is-not-resumed-beside-another": [],
 }
 """Histories whose last move is refused. A move without an error code is not on offer."""
 FOUND_BY_THE_INSPECTION = {

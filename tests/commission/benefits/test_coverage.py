@@ -115,6 +115,22 @@ class TestOnceAYear:
         )
         await require_journal_to_agree(district)
 
+    @pytest.mark.parametrize("is_replaced", [False, True])
+    @pytest.mark.parametrize(("is_granted_again", "owed"), [(False, "0.00"), (True, "5000.00")])
+    async def test_undone_voluntary_return_is_owed_only_if_the_sum_was_granted_again(
+        self, district: District, husband: UUID, is_replaced: bool, is_granted_again: bool, owed: str
+    ) -> None:
+        await district.issue_pay_list()
+        assert await send(district, husband, "returns", sum="5000", voluntary=True) is None
+        newest = await replace_grant(district, husband, "fire") if is_replaced else husband
+        district.set_date(4, 25)
+        assert await send(district, newest, "stop", ground="moved-away", since="2016-04-22") is None
+        if is_granted_again:
+            await grant_family(district, WIDOW, what="fire")
+        assert await send(district, husband, "returns/undone", reason="-") is None
+        assert (await get_entitlement(district, husband))["owed"] == owed
+        await require_journal_to_agree(district)
+
     async def test_undone_return_is_not_owed_for_another_applications_debt(
         self, district: District, husband: UUID
     ) -> None:

@@ -203,6 +203,11 @@ class Chain:
         return self._apply_stops(self.granted)
 
     @property
+    def entitled_slots(self) -> set[date]:
+        """A stopped one-time sum that is wholly forfeited gives no right to its year."""
+        return set(self.retained if self.stops and ONCE in self.granted else self.entitled)
+
+    @property
     def retained(self) -> Counter[date]:
         """What is entitled and not forfeited. The earliest months are forfeited first."""
         return self._apply_stops(self.granted - take(dict(sorted(self.granted.items())), self.forfeits.total()))
@@ -467,7 +472,7 @@ class Chain:
         unspared = replace(self, stops=self.stops - self.sparing)
         spared = unspared.retained - unspared._find_gaps()[0] if self.sparing else ()
         return {
-            *self.entitled,
+            *self.entitled_slots,
             *spared,
             *(slot for slot in self._find_kept() if (slot == ONCE) == (ONCE in self.granted)),
         }

@@ -41,7 +41,7 @@ class Decider:
         for other in self.others:
             if other.decisions and (rival := other.decisions[-1]).what == decision.what:
                 for slot in other.list_held_slots():
-                    is_shared = own and slot in self.held and slot not in other.entitled
+                    is_shared = own and slot in self.held and slot not in other.entitled_slots
                     yield rival.year, slot, rival.get_people(slot) - (own.get_people(slot) if is_shared else set())
 
     def list_rivals(self, decision: Decision, people: set[str]) -> list[tuple[int, date]]:
@@ -109,7 +109,9 @@ class Decider:
 
     def _grant_fixed_sum(self, decision: Decision, body: dict[str, Any], today: date) -> None:
         rivals = self.list_rivals(decision, decision.get_people(ONCE))
-        stays_stopped = not self.chain.entitled and [one.what for one in self.chain.decisions[-1:]] == [decision.what]
+        is_same_benefit = [one.what for one in self.chain.decisions[-1:]] == [decision.what]
+        awaits_claim = ONCE in self.chain.granted and self.chain.stops & self.chain.sparing
+        stays_stopped = is_same_benefit and (awaits_claim or not self.chain.entitled_slots)
         if any(year == decision.year for year, _ in rivals) and not stays_stopped:
             raise Objection("it is given once a year")
         slots = [ONCE]

@@ -66,6 +66,11 @@ def list_members(body: dict[str, Any]) -> list[str]:
     return [member["number"] for member in body.get("household") or ()]
 
 
+def _require_gained_slots_free(decider: Decider, before: set[date]) -> None:
+    if any(decider.is_taken(decider.chain.decisions[-1], slot) for slot in decider.chain.entitled_slots - before):
+        raise Objection("another grant has taken its place")
+
+
 @dataclass
 class Ledger:
     """`reports` pairs a person with a circumstance. `in_transit` holds the facts that have not taken effect yet.
@@ -458,14 +463,13 @@ class Ledger:
     def _remove_stops(self, chain: Chain, stops: set[Stop]) -> None:
         """A complaint still contests the stop if another report of its month upholds it."""
         decider = self.build_decider(chain)
-        before = chain.entitled
+        before = chain.entitled_slots - ({ONCE} if stops & chain.sparing else set())
         for matter in chain.contested.values():
             for stop in (matter & stops) - {REVOKED}:
                 matter |= chain.find_reports_like(chain.case_by_stop[stop], stop)
         for holder in (chain.stops, chain.claiming, chain.sparing, chain.late_stops, *chain.contested.values()):
             holder.difference_update(stops)
-        if any(decider.is_taken(chain.decisions[-1], slot) for slot in chain.entitled.keys() - before.keys()):
-            raise Objection("another grant has taken its place")
+        _require_gained_slots_free(decider, before)
 
     def supersede_revocation(self, fact: Fact) -> None:
         """A complaint about an earlier revocation cannot undo the new one."""
@@ -511,9 +515,11 @@ class Ledger:
     def cancel_return(self, fact: Fact) -> None:
         payment = self.get_chain(fact).payments[fact.case, fact.body["payment"]]
         self._move_money(payment.returned, payment.kept, fact.body["months"], fact)
-        chain = self.get_chain(fact)
+        self._claim_sum_if_granted_again(self.get_chain(fact))
+
+    def _claim_sum_if_granted_again(self, chain: Chain) -> None:
         if chain.stops and self.build_decider(chain).is_taken(chain.decisions[-1], ONCE):
-            chain.claiming |= chain.stops  # Another application has got the sum meanwhile.
+            chain.claiming |= chain.stops
 
     def _move_money(self, source: Counter[date], target: Counter[date], months: list[date], fact: Fact) -> None:
         slots = sorted(source, key=lambda slot: (slot not in months, ONCE < slot < date.max))
@@ -531,7 +537,8 @@ class Ledger:
         chain = self.get_chain(fact)
         chain.repaid -= Decimal(fact.body["sum"])
         chain.repaid_by_case[fact.case] -= Decimal(fact.body["sum"])
-        del chain.forfeits[f"{fact.case} {fact.body['repayment']}"]
+        if chain.forfeits.pop(f"{fact.case} {fact.body['repayment']}", None):
+            self._claim_sum_if_granted_again(chain)
 
     def return_voluntarily(self, fact: Fact) -> None:
         """A benefit's forfeit is named after the repayment that follows."""
@@ -582,7 +589,10 @@ class Ledger:
         demand = chain.demands[fact.body["id"]]
         if not demand.is_cancelled:
             raise Objection("the demand stands")
+        decider, before = self.build_decider(chain), chain.entitled_slots
         del chain.forfeits[fact.body["id"]]
+        if chain.kept_excess < 0:
+            _require_gained_slots_free(decider, before)
         if demand.stop in chain.stops:
             self._undo_stops(fact, {demand.stop})
 

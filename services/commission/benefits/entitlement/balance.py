@@ -3,6 +3,7 @@
 from collections.abc import Collection
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
+from itertools import chain
 from uuid import UUID, uuid5
 
 from services.commission.benefits.entitlement.case_balance import CaseBalance, ChainShare
@@ -267,12 +268,18 @@ class EntitlementBalance:
 
     @property
     def stop_in_force(self) -> PaymentStop | None:
-        """The stop that takes the most. Among equals, it is the one whose ground arose first, or else was entered first."""
+        """The stop that takes the most. Among equals, it is the one whose ground arose first, or else was entered first.
 
-        def rank(stop: PaymentStop) -> tuple[bool, date, bool, int, date]:
+        A stop that leaves the money sent for its months for the head to claim goes before one that claims nothing.
+        """
+
+        def rank(stop: PaymentStop) -> tuple[bool, date, bool, bool, int, date]:
             entry = self.stop_entries[stop]
             takes_less = entry.spares_paid and bool(self.balance.stopped)
-            return takes_less, stop.since, not entry.claims_paid_sum, len(self.spared_payments[stop]), stop.arose
+            sent = chain((payment.month for payment in self.sent_payments), self.chain_share.earlier)
+            awaits_claim = entry.spares_paid and any(month >= stop.since for month in sent)
+            spared = len(self.spared_payments[stop])
+            return takes_less, stop.since, not entry.claims_paid_sum, not awaits_claim, spared, stop.arose
 
         return min(self.stops, key=rank, default=None)
 

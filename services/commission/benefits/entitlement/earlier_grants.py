@@ -147,9 +147,11 @@ async def is_stopped_sum_granted_again(work: UnitOfWork, chain: BenefitChain, *,
     subjects = find_all_subjects(await load_grants(work, case, entitlement))
     slots = frozenset(Slot(definition.code, subject, period) for subject in subjects for period in periods)
     own = await load_coverage_in_force(work, case)
-    found = await _find_barred_slots(
-        work, case, definition, subjects, own if counts_debts else replace(own, held=slots)
-    )
+    if not counts_debts:
+        own = replace(own, held=slots)
+    elif any(entitlement.stop_entries[stop].spares_paid for stop in entitlement.stops):
+        own = replace(own, entitled=frozenset())  # The sum is kept only until the head claims it.
+    found = await _find_barred_slots(work, case, definition, subjects, own)
     return any(barred & slots for _, barred in found)
 
 

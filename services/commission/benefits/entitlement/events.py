@@ -285,7 +285,7 @@ class EntitlementEvents:
         at: datetime
 
     class SparedPaymentClaimed(Aggregate.Event):
-        """The stops no longer spare a returned payment, because another application was granted the same help."""
+        """The stops no longer spare a payment that had come back, because another application was granted the same help."""
 
         ordinal: int
 

@@ -8,6 +8,7 @@ from services.commission.benefits.confirmation.handlers import get_confirming_of
 from services.commission.benefits.entitlement.chain import BenefitChain, iter_earlier_entitlements, load_chain
 from services.commission.benefits.entitlement.commands import CancelLastRepayment, RecordOverpaymentRepayment
 from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.earlier_grants import is_stopped_sum_granted_again
 from services.commission.benefits.entitlement.forfeits import lift_forfeit_in_chain, require_may_give_back
 from services.commission.benefits.entitlement.monthly_sums import ZERO, take
 from services.commission.benefits.entitlement.payee import get_payee
@@ -131,13 +132,18 @@ def _require_surplus_confirmed(
 async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: CancelLastRepayment) -> str:
     """Cancel a record that the recipient repaid an overpayment.
 
-    Raises InsufficientBudget if the repaid money has since been granted to other people.
+    Raises InsufficientBudget if the repaid money has since been granted to other people. A stopped one-time sum that
+    was granted again is owed, even if it was given back voluntarily.
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         repayment = entitlement.find_repayment(command.repayment)
         if repayment and repayment in entitlement.voluntary_repayments:
-            forfeit = entitlement.derive_forfeit_id(repayment.ordinal)
-            lift_forfeit_in_chain(await load_chain(work, case, entitlement), forfeit, acting.account, work.now)
+            chain = await load_chain(work, case, entitlement)
+            if entitlement.stops and await is_stopped_sum_granted_again(work, chain, counts_debts=False):
+                for member in chain.entitlements:
+                    for ordinal in sorted({payment.ordinal for payment in member.unreturned_payments}):
+                        member.claim_spared_payment(ordinal)
+            lift_forfeit_in_chain(chain, entitlement.derive_forfeit_id(repayment.ordinal), acting.account, work.now)
         entitlement.undo_repayment(
             get_payee(case, entitlement).as_personal_data(command.reason), acting.account, work.now, command.repayment
         )

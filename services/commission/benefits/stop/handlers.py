@@ -5,6 +5,7 @@ Each reason is recorded once. The same commit stops all benefits that the person
 
 from collections.abc import AsyncIterator, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 from uuid import uuid4
 
@@ -205,6 +206,9 @@ async def resume_chain(
     if not stopped:
         return
     before = await load_coverage(work, *chain.grants[-1]) if chain.grants else None
+    awaits_claim = any(entitlement.stop_entries[stop].spares_paid for _, entitlement, stop in stopped)
+    if before and awaits_claim and not chain.entitlements[-1].gives.every:
+        before = replace(before, entitled=frozenset())  # The sum was kept only until the head would claim it.
     async with save_entitlement_and_budget_on_exit(work, (chain.entitlements or [stopped[-1][1]])[-1]):
         for case, entitlement, stop in stopped:
             personal_reason = get_payee(case, entitlement).as_personal_data(reason)

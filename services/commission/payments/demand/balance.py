@@ -3,7 +3,9 @@
 from uuid import UUID
 
 from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
+from services.commission.benefits.entitlement.earlier_grants import claim_coverage
 from services.commission.benefits.entitlement.forfeits import forfeit_from_benefit, lift_forfeit_in_chain
+from services.commission.benefits.entitlement.grant_coverage import load_coverage
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
 from services.commission.benefits.entitlement.stop_rules import is_chain_stopped_by
 from services.commission.benefits.entitlement.updates import (
@@ -52,9 +54,12 @@ async def lift_demand(work: UnitOfWork, application: UUID, demand_id: UUID, by: 
 
 async def _lift_from_benefit(work: UnitOfWork, chain: BenefitChain, demand: Demand, by: UUID) -> None:
     if chain.entitlements:
+        before = await load_coverage(work, *chain.grants[-1])
         async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1]):
             lift_forfeit_in_chain(chain, demand.id, by, work.now)
         await reapply_reasons_to_stop_benefit(work, *chain.grants[-1])
+        if chain.entitlements[-1].balance.refund:
+            await claim_coverage(work, *chain.grants[-1], before)
     if stop := _find_stop(demand, by):
         await resume_chain(work, chain, stop, chain.case.registered.number)
 

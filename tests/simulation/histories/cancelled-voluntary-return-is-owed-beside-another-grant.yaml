@@ -1,0 +1,10 @@
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today, household: []}, name: A}
+- {do: grant-service, at: commission A, enter: {reasons: Text, what: low-income}}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: record-voluntary-return, at: benefit A, enter: {sum: '64875'}}
+- {do: stop-payments, at: benefit A, enter: {ground: moved-away, since: day+0}}
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today, household: []}, name: B}
+- {do: grant-service, at: commission B, enter: {reasons: Text, what: low-income}}
+- {do: notify, at: notification B}
+- {do: take-return-back, at: benefit A}

@@ -1,0 +1,16 @@
+- {do: policy, enter: {hearing: true}}
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today, household: []}, name: A}
+- {do: grant-service, at: commission A, enter: {reasons: Text, what: low-income}}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: record-sent-back, at: benefit A, enter: {month: '2026-11-01', sent_on: day+0}}
+- {do: stop-payments, at: benefit A, enter: {ground: unreliable-data, since: day+0}}
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today, household: []}, name: B}
+- {do: grant-service, at: commission B, enter: {reasons: Text, what: low-income}}
+- {do: notify, at: notification B}
+- {do: undo-sent-back, at: benefit A}
+- {do: complain, by: applicant, at: intake A, enter: {about: decision}}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2, enter: {reasons: Text, what: low-income}}
+- {do: notify, at: notification A2}
+- {do: take-stop-back, at: benefit A2}
