@@ -174,6 +174,7 @@ class Chain:
     offset: Decimal = ZERO
     write_offs: dict[tuple[str, int], Counter[date]] = field(default_factory=dict)
     contested: dict[str, set[Stop | str]] = field(default_factory=dict)
+    case_by_complaint: dict[str, str] = field(default_factory=dict)
     open_complaints: set[str] = field(default_factory=set)
     pending_complaints: set[str] = field(default_factory=set)
     reviewed: set[str] = field(default_factory=set)

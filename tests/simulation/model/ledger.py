@@ -427,6 +427,7 @@ class Ledger:
         stops = chain.find_stops(fact.case, fact.body.get("ground", ""), fact.body.get("since"))
         matter = {"stop": stops, "revocation": {REVOKED}}
         chain.contested[fact.body["complaint"]] = matter.get(fact.body["about"], {fact.body.get("id")})
+        chain.case_by_complaint[fact.body["complaint"]] = fact.case
 
     def mark_complaint(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
@@ -464,9 +465,9 @@ class Ledger:
         """A complaint still contests the stop if another report of its month upholds it."""
         decider = self.build_decider(chain)
         before = chain.entitled_slots - ({ONCE} if stops & chain.sparing else set())
-        for matter in chain.contested.values():
+        for complaint, matter in chain.contested.items():
             for stop in (matter & stops) - {REVOKED}:
-                matter |= chain.find_reports_like(chain.case_by_stop[stop], stop)
+                matter |= chain.find_reports_like(chain.case_by_complaint[complaint], stop)
         for holder in (chain.stops, chain.claiming, chain.sparing, chain.late_stops, *chain.contested.values()):
             holder.difference_update(stops)
         _require_gained_slots_free(decider, before)
