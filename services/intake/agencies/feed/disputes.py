@@ -3,7 +3,9 @@
 The converted events contain no reasons for refusal and no free text.
 """
 
+from collections.abc import Mapping
 from typing import Any
+from uuid import UUID
 
 from shared.case.case import Case
 from shared.case.disputes.complaints import find_complaint
@@ -17,9 +19,30 @@ from shared.contracts.complaints import (
     ComplaintRegistered,
 )
 from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived, RefusalIntended
+from shared.contracts.notification import ActionEscalated
 from shared.contracts.successors import DecisionCancelled, GrantReinstated, GrantReplaced
 
 AgencyEventClassAndFields = tuple[type[feed.CaseEventData], dict[str, Any]]
+
+
+def list_causes_of_dispute_event(body: PublicFact, earlier: Mapping[UUID, PublicFact]) -> list[UUID]:
+    """Return the `earlier` events that this one must follow in the feed, although it lists no grounds.
+
+    A dispute about the decision follows all steps, because a later step than the decision may end the case.
+    """
+    match body:
+        case ApplicantObjected() | HearingWaived() if body.announcement in earlier:
+            return [body.announcement]
+        case ComplaintRegistered(about="decision") | DecisionCancelled():
+            return [key for key, one in earlier.items() if getattr(one, "step", None)]
+        case ComplaintRegistered(contested=UUID() as contested) if contested in earlier:
+            return [contested]
+        case GrantReplaced():
+            return [key for key, one in earlier.items() if isinstance(one, DecisionCancelled)]
+        case ActionEscalated(complaint=UUID() as complaint):
+            complaints = {one.complaint: key for key, one in earlier.items() if isinstance(one, ComplaintRegistered)}
+            return [complaints[complaint]] if complaint in complaints else []
+    return []
 
 
 def convert_dispute_event_for_agencies(case: Case, body: PublicFact) -> AgencyEventClassAndFields | None:

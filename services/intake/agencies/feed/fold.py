@@ -6,13 +6,14 @@ and can run in worker processes.
 """
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, cast
 from uuid import UUID
 
 from pydantic_core import to_json
 
 from services.intake.agencies.feed.case_entries import CaseFeedEntryBuilder
+from services.intake.agencies.feed.disputes import list_causes_of_dispute_event
 from services.intake.agencies.feed.domain import RETRY_EVENT_NAMES
 from services.intake.agencies.feed.entries import FeedEntry, format_feed_channel_name
 from services.intake.agencies.feed.settling import (
@@ -163,12 +164,7 @@ def _build_feed_entries_for_subject(
         row.id: case.events[row.id].body if row.id in case.events else _parse_integration_event(row, context.keys)
         for row in rows
     }
-    dependencies = {
-        event_id: (registration, *getattr(body, "grounds", ()))
-        for event_id, body in bodies.items()
-        if event_id != registration
-    }
-    settled, waiting = order_events_causally(rows, dependencies)
+    settled, waiting = order_events_causally(rows, _collect_dependencies(bodies, registration))
     reporter = CaseFeedEntryBuilder(case, [(row.id, bodies[row.id]) for row, _ in settled])
     placed = [
         (settled[index].place, entry)
@@ -181,6 +177,18 @@ def _build_feed_entries_for_subject(
         if i in own
     ]
     return [pair for pair in placed if pair[1].cause in own], [event for event in waiting if event.row.id in own]
+
+
+def _collect_dependencies(bodies: Mapping[UUID, PublicFact], registration: UUID) -> dict[UUID, tuple[UUID, ...]]:
+    """`bodies` are in the order of arrival."""
+    dependencies = {}
+    earlier: dict[UUID, PublicFact] = {}
+    for event_id, body in bodies.items():
+        if event_id != registration:
+            causes = list_causes_of_dispute_event(body, earlier)
+            dependencies[event_id] = (registration, *getattr(body, "grounds", ()), *causes)
+        earlier[event_id] = body
+    return dependencies
 
 
 def _count_events_up_to_position(settled: Sequence[CausallyOrderedEvent], position: EventStorePosition) -> int:

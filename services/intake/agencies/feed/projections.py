@@ -20,7 +20,7 @@ from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.subscription import CheckpointMovedByAnotherWorker, SubscriptionBatch
 
 FEED_NAME = "feed"
-FEED_PROJECTION_VERSION = 1
+FEED_PROJECTION_VERSION = 2
 """Increase this number when a code change alters the feed's rows. The feed is then rebuilt at the next start."""
 CREATE_TABLES_SQL = """drop table if exists views.feed, views.feed_subjects;
 create table views.feed(

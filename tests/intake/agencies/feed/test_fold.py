@@ -20,12 +20,15 @@ from shared.contracts.commission import (
     PaymentMade,
     PaymentSentBack,
 )
+from shared.contracts.complaints import ComplaintRegistered
+from shared.contracts.hearing import ApplicantObjected, HearingWaived, RefusalIntended
 from shared.contracts.intake import RegistrationCorrected
 from shared.contracts.money import GrantResumed, MoneyMovement, PaymentReturnCancelled, RepaymentCancelled, ShareChanged
-from shared.contracts.notification import EscalationWithdrawn
+from shared.contracts.notification import ActionEscalated, EscalationWithdrawn
 from shared.contracts.payment_orders import PaymentConfirmed, ShareConfirmed
 from shared.contracts.personal import Personal
 from shared.contracts.recalculations import BenefitRecalculated
+from shared.contracts.successors import DecisionCancelled, GrantReplaced
 from shared.kernel.store.event_store import EventStorePosition, NewEventRow
 from shared.kernel.store.vault import KeyRing
 from tests.intake.agencies.feed.reading import list_names
@@ -67,6 +70,51 @@ def test_any_order_of_arrival_gives_the_same_events(release: Path, shuffles: int
             events = list_events(recorded, random.sample(rows, len(rows)))
             assert sorted(events, key=lambda event: event["id"]) == expected
             assert list_names(events)[0] == "case.registered"
+
+
+@pytest.mark.parametrize("reply", [HearingWaived, ApplicantObjected])
+def test_reply_follows_an_announcement_that_waits_for_an_earlier_event(recorded: RecordedStore, reply) -> None:
+    rows = recorded.cases[HARDSHIP]
+    reasons = Personal(person=UUID(from_json(rows[0].data)["applicant"]["person"]), text="-")
+    times = dict.fromkeys(("happened_at", "told_at", "object_until", "refuse_from"), LATER)
+    delayed = recorded.append(rows, "commission", PaymentMade(happened_at=LATER, months=(), sum="1.00"))
+    announcement = recorded.append(
+        rows, "commission", RefusalIntended(refusing_step="determine", ground="false-data", reasons=reasons, **times)
+    )
+    recorded.append(rows, "intake", reply(happened_at=LATER, announcement=announcement.id, handed_in_through="cabinet"))
+    arrivals = sorted(rows, key=lambda row: row is delayed)
+    assert list_names(list_events(recorded, arrivals))[-2:] == ["refusal.announced", "hearing.answered"]
+
+
+@pytest.mark.parametrize(("about", "cause"), [("decision", "case.ended"), ("stop", "grant.stopped")])
+def test_complaint_follows_what_it_contests(recorded: RecordedStore, about: str, cause: str) -> None:
+    rows = recorded.cases[HARDSHIP]
+    delayed = contested = next(row for row in rows if row.type == "ApplicationDetermined")
+    if about == "stop":
+        delayed = recorded.append(rows, "commission", PaymentMade(happened_at=LATER, months=(), sum="1.00"))
+        stop = GrantStopped(happened_at=LATER, ground="death", since=date(2015, 12, 1), owed="0.00")
+        contested = recorded.append(rows, "commission", stop)
+    times = dict.fromkeys(("happened_at", "received_at", "pass_on_by", "answer_by"), LATER)
+    fields = {"complaint": uuid4(), "number": "1", "about": about, "handed_in_through": "cabinet"}
+    recorded.append(rows, "intake", ComplaintRegistered(contested=contested.id, **fields, **times))
+    overdue = {"action": "answer_complaint", "escalated_step": "notify", "due": LATER, "to": "head"}
+    recorded.append(rows, "notification", ActionEscalated(happened_at=LATER, complaint=fields["complaint"], **overdue))
+    names = list_names(list_events(recorded, sorted(rows, key=lambda row: row is delayed)))
+    assert names[-3:] == [cause, "complaint.registered", "term.missed"]
+
+
+def test_cancellation_and_replacement_follow_a_notice_that_waits(recorded: RecordedStore) -> None:
+    rows = recorded.cases[HARDSHIP]
+    notice = next(row for row in rows if row.type == "ApplicantNotified")
+    rows.remove(notice)
+    overdue = ActionEscalated(happened_at=LATER, action="total", escalated_step="notify", due=LATER, to="head")
+    delayed = recorded.append(rows, "notification", overdue)
+    rows.append(notice._replace(version=2))
+    successor = {"happened_at": LATER, "successor": uuid4(), "number": "2"}
+    recorded.append(rows, "intake", DecisionCancelled(**successor))
+    recorded.append(rows, "commission", GrantReplaced(**successor))
+    names = list_names(list_events(recorded, sorted(rows, key=lambda row: row is delayed)))
+    assert names[-3:] == ["case.ended", "decision.cancelled", "grant.replaced"]
 
 
 def test_folding_after_each_arrival_gives_the_rows_of_one_fold(recorded: RecordedStore) -> None:
