@@ -10,12 +10,11 @@ from services.commission.benefits.entitlement.commands import CancelLastRepaymen
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import is_stopped_sum_granted_again
 from services.commission.benefits.entitlement.forfeits import lift_forfeit_in_chain, require_may_give_back
-from services.commission.benefits.entitlement.monthly_sums import ZERO, take
+from services.commission.benefits.entitlement.monthly_sums import ZERO, take, total
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payment_handlers import (
     load_entitlement_for_executor,
     load_entitlement_with_case,
-    open_entitlement_for_update,
     require_money_sent_by,
     resolve_day_money_came,
     wrap_reference,
@@ -33,6 +32,7 @@ from services.commission.benefits.entitlement.updates import (
     load_benefit_recipients,
     save_entitlement_and_budget_on_exit,
 )
+from services.commission.benefits.entitlement.values import Repayment
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.bank_documents import identify_bank_document
@@ -129,14 +129,23 @@ def _require_surplus_confirmed(
     return surplus
 
 
+def _list_months_uncovered_without(entitlement: Entitlement, repayment: Repayment) -> set[date]:
+    """If this repayment was refunded, the voluntary returns must make up for it, and what they gave up becomes a debt."""
+    balance = entitlement.balance
+    is_short = balance.unrefunded - repayment.sum < total(balance.voluntary_excess)
+    return set(balance.voluntary_excess) if is_short and repayment not in entitlement.voluntary_repayments else set()
+
+
 async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: CancelLastRepayment) -> str:
     """Cancel a record that the recipient repaid an overpayment.
 
     Raises InsufficientBudget if the repaid money has since been granted to other people. A stopped one-time sum that
     was granted again is owed, even if it was given back voluntarily.
     """
-    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        repayment = entitlement.find_repayment(command.repayment)
+    case, entitlement = await load_entitlement_for_executor(work, acting, key)
+    repayment = entitlement.find_repayment(command.repayment)
+    months = _list_months_uncovered_without(entitlement, repayment) if repayment else set()
+    async with save_entitlement_and_budget_on_exit(work, entitlement, new_debt_months=months):
         if repayment and repayment in entitlement.voluntary_repayments:
             chain = await load_chain(work, case, entitlement)
             if entitlement.stops and await is_stopped_sum_granted_again(work, chain, counts_debts=False):

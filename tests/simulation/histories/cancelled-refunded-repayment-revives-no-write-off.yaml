@@ -1,0 +1,17 @@
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today, household: []}, name: A}
+- {do: grant-service, at: commission A, enter: {what: low-income}}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: bank, enter: {outcome: returned}}
+- {do: name-account, at: benefit A, enter: {iban: account-7}}
+- {do: draw-pay-list, at: payments}
+- {do: record-voluntary-return, at: benefit A, enter: {sum: '300'}}
+- {do: intend-demand, at: intake A, enter: {sum: '20000'}}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: demand-repayment, at: intake A}
+- {do: write-off-debt, at: benefit A, enter: {sum: '100'}}
+- {do: record-return, at: benefit A, enter: {sum: '19600', reference: PP-98}}
+- {do: complain, by: applicant, at: intake A, enter: {about: demand}}
+- {do: satisfy-complaint, at: intake A}
+- {do: draw-pay-list, at: payments}
+- {do: take-return-back, at: benefit A}
