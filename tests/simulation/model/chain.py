@@ -515,9 +515,9 @@ class Chain:
             rest -= own.total()
 
     def give_back(self, total: Decimal) -> None:
-        """If no month was ever claimed, the refund is for the first one."""
+        """If no month was ever claimed, the refund is for the first one. A sent refund keeps its slot until the next one."""
         claimed = self._find_kept() - self.forgiven
-        if not self.refund_write_offs:
+        if not self.refund_write_offs and (not self.sent[REFUND] or total > self.kept_excess):
             first = min(self.granted, default=ONCE)
             self.refund_slot = max(claimed, default=first if self.refund_slot == ONCE else self.refund_slot)
         self.repaid += total
