@@ -256,7 +256,18 @@ class Chain:
         sent = sum((payment.kept for payment in self.payments.values() if payment.day <= day), Counter())
         given_back = sum(self._sum_given_back_of_money_sent_by(decision.case, day) for decision in self.decisions)
         kept = sent.total() - sent[REFUND] - min(given_back, self.given_up.total())  # The rest is refunded.
+        kept -= self._sum_repaid_second_payment(sent)
         return ONCE in self.granted and kept >= self.granted.total() - self.forfeits.total()
+
+    def _sum_repaid_second_payment(self, sent: Counter[date]) -> Decimal:
+        """What an earlier case sent twice does not count for a one-time successor once it is repaid."""
+        earlier = self.decisions[:-1]
+        if not (earlier and ONCE in self.granted):
+            return ZERO
+        sent_earlier = sum((self._sum_sent_by(decision.case)[ONCE] for decision in earlier), ZERO)
+        twice = min(sent_earlier, sent[ONCE]) - max(sum(decision.sums.values(), ZERO) for decision in earlier)
+        voluntary = sum((total for key, total in self.forfeits.items() if key not in self.demands), ZERO)
+        return max(min(twice, self.repaid - voluntary - self.sent[REFUND]), ZERO)
 
     def _sum_given_back_of_money_sent_by(self, case: str, day: date) -> Decimal:
         """A voluntary return comes first out of what its case sent later."""
@@ -330,6 +341,7 @@ class Chain:
             spared.clear()
         in_time = sum((payment.kept for payment in self.payments.values() if payment.day <= stop.day), Counter())
         del in_time[REFUND]
+        in_time -= Counter({ONCE: self._sum_repaid_second_payment(in_time)})
         if stop in self.claiming:
             return spared
         return spared | (in_time if stop in self.late_stops else Counter({ONCE: in_time[ONCE]}))
