@@ -36,9 +36,10 @@ def calculate_added_debt(cases: Sequence[CaseBalance], granted: MonthlySums) -> 
     return max(sum((total(case.owed) for case in balance_with_sums(cases, granted)), ZERO) - present, ZERO)
 
 
-def list_months_of_added_excess(cases: Sequence[CaseBalance], granted: MonthlySums) -> set[date]:
+def list_months_of_added_excess(cases: Sequence[CaseBalance], newest: CaseBalance) -> set[date]:
+    """Return the months in which the chain's excess would grow if its latest case had the balance `newest`."""
     present = add(*(case.excess for case in cases))
-    return set(deduct(add(*(case.excess for case in balance_with_sums(cases, granted))), present))
+    return set(deduct(add(*(case.excess for case in balance_chain([*cases[:-1], newest]))), present))
 
 
 def calculate_net_debt(cases: Sequence[CaseBalance]) -> Decimal:

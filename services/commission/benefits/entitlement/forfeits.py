@@ -5,9 +5,9 @@ from decimal import Decimal
 from uuid import UUID
 
 from services.commission.benefits.entitlement.chain import BenefitChain
-from services.commission.benefits.entitlement.monthly_sums import take
 from services.commission.benefits.entitlement.refusals import DebtComesFirst, ReturnExceedsKeptSum
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
+from services.commission.benefits.entitlement.write_offs import list_months_overpaid_by_forfeit
 from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -26,7 +26,7 @@ async def forfeit_from_benefit(
     """Return how much of the sum the recipient still had."""
     if part := min(amount, chain.kept_sum):
         newest = chain.entitlements[-1]
-        months = take(newest.balance.entitled, part)
+        months = list_months_overpaid_by_forfeit(chain.entitlements, part)
         async with save_entitlement_and_budget_on_exit(work, newest, new_debt_months=months):
             newest.forfeit(demand, part, by, work.now)
     return part

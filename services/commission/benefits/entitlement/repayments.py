@@ -10,7 +10,7 @@ from services.commission.benefits.entitlement.commands import CancelLastRepaymen
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import is_stopped_sum_granted_again
 from services.commission.benefits.entitlement.forfeits import lift_forfeit_in_chain, require_may_give_back
-from services.commission.benefits.entitlement.monthly_sums import ZERO, take, total
+from services.commission.benefits.entitlement.monthly_sums import ZERO, total
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payment_handlers import (
     load_entitlement_for_executor,
@@ -33,6 +33,7 @@ from services.commission.benefits.entitlement.updates import (
     save_entitlement_and_budget_on_exit,
 )
 from services.commission.benefits.entitlement.values import Repayment
+from services.commission.benefits.entitlement.write_offs import list_months_overpaid_by_forfeit
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.bank_documents import identify_bank_document
@@ -46,10 +47,10 @@ async def record_repayment(
     work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordOverpaymentRepayment
 ) -> str:
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
-    months = _list_months_of_new_debt(entitlement, command)
+    chain = await load_chain(work, case, entitlement)
+    months = _list_months_of_new_debt(chain, entitlement, command)
     async with save_entitlement_and_budget_on_exit(work, entitlement, new_debt_months=months):
         on = resolve_day_money_came(work, case, command.on)
-        chain = await load_chain(work, case, entitlement)
         payers = [entitlement, *[earlier async for _, earlier in iter_earlier_entitlements(work, case)]]
         require_money_sent_by(case, on, (payment for payer in payers for payment in payer.unreturned_payments))
         benefits = await _load_benefits_of_recipient(work, chain, entitlement)
@@ -74,10 +75,12 @@ async def record_repayment(
     return str(key)
 
 
-def _list_months_of_new_debt(entitlement: Entitlement, command: RecordOverpaymentRepayment) -> set[date]:
+def _list_months_of_new_debt(
+    chain: BenefitChain, entitlement: Entitlement, command: RecordOverpaymentRepayment
+) -> set[date]:
     """If more was refunded than had come in, a voluntary return makes up for that, and not for what it gives up."""
-    balance = entitlement.balance
-    return set(take(balance.entitled, command.sum)) if command.voluntary and balance.unrefunded < 0 else set()
+    is_short = command.voluntary and entitlement.balance.unrefunded < 0
+    return list_months_overpaid_by_forfeit(chain.entitlements, command.sum) if is_short else set()
 
 
 async def _load_benefits_of_recipient(

@@ -1,6 +1,7 @@
 """Keeps a write-off from forgiving a later debt, once its own debt has gone."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import date, datetime
 from decimal import Decimal
 
@@ -15,7 +16,16 @@ def list_months_overpaid_by_recalculation(chain: Sequence[Entitlement], gives: G
     """Only a write-off depends on these months, so a chain without one is not balanced for them."""
     if not any(member.write_offs for member in chain):
         return set()
-    return list_months_of_added_excess([member.balance for member in chain], get_granted_sum_by_month(gives))
+    cases = [member.balance for member in chain]
+    return list_months_of_added_excess(cases, replace(cases[-1], granted=get_granted_sum_by_month(gives)))
+
+
+def list_months_overpaid_by_forfeit(chain: Sequence[Entitlement], amount: Decimal) -> set[date]:
+    """An earlier case may have paid a one-time sum for another month than that of the latest decision."""
+    if not any(member.write_offs for member in chain):
+        return set()
+    cases = [member.balance for member in chain]
+    return list_months_of_added_excess(cases, replace(cases[-1], forfeited=cases[-1].forfeited + amount))
 
 
 def let_needless_write_offs_lapse(

@@ -1,0 +1,27 @@
+- {do: wait, enter: {days: 30}}
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today, household: []}, name: A}
+- {do: grant-service, at: commission A, enter: {what: low-income}}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: intend-demand, at: intake A, enter: {sum: '4000'}}
+- {do: waive-hearing, by: applicant, at: intake A}
+- {do: demand-repayment, at: intake A}
+- {do: write-off-debt, at: benefit A}
+- {do: complain, by: applicant, at: intake A, enter: {about: demand}}
+- {do: bank, enter: {outcome: returned}}
+- {do: satisfy-complaint, at: intake A}
+- {do: name-account, at: benefit A, enter: {iban: account-7}}
+- {do: draw-pay-list, at: payments}
+- {do: wait, enter: {days: 30}}
+- {do: complain, by: applicant, at: intake A, enter: {about: decision}}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2, enter: {what: low-income}}
+- {do: notify, at: notification A2}
+- {do: draw-pay-list, at: payments}
+- {do: complain, by: applicant, at: intake A2, enter: {about: decision}}
+- {do: satisfy-complaint, at: intake A2}
+- {do: grant-service, at: commission A3, enter: {what: low-income}}
+- {do: notify, at: notification A3}
+- {do: intend-demand, at: intake A3, enter: {sum: '1000'}}
+- {do: waive-hearing, by: applicant, at: intake A3}
+- {do: demand-repayment, at: intake A3}
