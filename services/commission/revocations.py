@@ -1,9 +1,11 @@
 """Carries out the head's revocation of a grant in all cases of the application, and undoes it after a complaint."""
 
+from collections.abc import Sequence
 from uuid import UUID
 
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
+from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_request
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
@@ -64,10 +66,13 @@ async def _stop_benefit_from_its_beginning(work: UnitOfWork, case: Case, ground:
         since -= ONE_DAY
     if not chain.entitlements:
         return
-    paid = {month for benefit in chain.entitlements for month in benefit.balance.paid}
-    async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1], new_debt_months=paid):
-        for benefit in chain.entitlements:
+
+    def stop(benefits: Sequence[Entitlement], _: Entitlement) -> None:
+        for benefit in benefits:
             benefit.stop_for_revocation(ground, since, by, work.now)
+
+    async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1], rehearsal=stop):
+        stop(chain.entitlements, chain.entitlements[-1])
 
 
 async def when_revocation_is_quashed_then_restore_grant(work: UnitOfWork, row: EventRow) -> None:

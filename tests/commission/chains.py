@@ -15,7 +15,6 @@ from services.commission.benefits.entitlement.chain import BenefitChain, ChainLi
 from services.commission.benefits.entitlement.chain_changes import ReservationChange, change_chain, hand_over_chain
 from services.commission.benefits.entitlement.chain_stops import (
     copy_missing_stops,
-    list_months_claimed_from_chain,
     stop_entitlements,
 )
 from services.commission.benefits.entitlement.domain import Entitlement
@@ -25,7 +24,7 @@ from services.commission.benefits.entitlement.recipient import ReasonToStopBenef
 from services.commission.benefits.entitlement.schedule import replace_schedule
 from services.commission.benefits.entitlement.stop_rules import is_chain_stopped_by, is_paid_sum_claimed_by
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
-from services.commission.benefits.entitlement.write_offs import list_months_overpaid_by_recalculation
+from services.commission.benefits.entitlement.write_offs import Rehearsal
 from services.commission.payments.balance.table import _calculate_columns
 from services.commission.payments.journal.entries import FIGURES, RESERVED
 from shared.calendar.deadline import add_months
@@ -112,6 +111,10 @@ class Chain:
             yield member
         self._save(changes)
 
+    def _rehearse_and_change(self, change: Rehearsal, case: int = -1) -> None:
+        with self.change(case, rehearsal=change) as member:
+            change(self.members, member)
+
     def replace_with(self, successor: Entitlement) -> Entitlement:
         self.members.append(successor)
         with hand_over_chain(self.members, NUMBER, self.now, self.now) as changes:
@@ -148,15 +151,14 @@ class Chain:
         kept = [payment for payment in self.newest.gives.schedule if payment.month < since]
         new = [CalculatedPayment(month=one, sum=str(rate)) for one in self.newest.decided_sums if one >= since]
         gives = replace_schedule(self.newest.gives, kept + new)
-        with self.change(new_debt_months=list_months_overpaid_by_recalculation(self.members, gives)) as newest:
-            newest.recalculate(gives, OFFICIAL, self.now)
+        self._rehearse_and_change(lambda _, newest: newest.recalculate(gives, OFFICIAL, self.now))
 
     def stop(self, month: int, day: int, ground: str = "moved-away") -> None:
         reason = ReasonToStopBenefits(ground, date(2026, month, day), OFFICIAL)
         claims = is_paid_sum_claimed_by(self.loaded, reason)
-        claimed = list_months_claimed_from_chain(self.members, reason, self.case, claims_paid_sum=claims)
-        with self.change(new_debt_months=claimed):
-            stop_entitlements(self.members, reason, self.now, self.case, claims_paid_sum=claims)
+        self._rehearse_and_change(
+            lambda members, _: stop_entitlements(members, reason, self.now, self.case, claims_paid_sum=claims)
+        )
 
     def report_death(self, month: int, day: int) -> None:
         if is_chain_stopped_by(self.loaded, ReasonToStopBenefits("death", date(2026, month, day), OFFICIAL)):
@@ -169,14 +171,18 @@ class Chain:
                 member.resume_benefit(stop, _build_reason(), OFFICIAL, self.now, quashed=False)
 
     def repay(self, tenge: int, case: int = -1, *, is_voluntary: bool = False) -> None:
-        with self.change(case) as member:
-            member.record_repayment(Decimal(tenge), OFFICIAL, self.now, is_voluntary=is_voluntary)
+        self._rehearse_and_change(
+            lambda _, member: member.record_repayment(Decimal(tenge), OFFICIAL, self.now, is_voluntary=is_voluntary),
+            case,
+        )
 
     def undo_repayment(self) -> None:
-        with self.change() as newest:
+        def undo(members, newest):
             forfeit = newest.derive_forfeit_id(newest.find_repayment(None).ordinal)
-            lift_forfeit_in_chain(self.loaded, forfeit, OFFICIAL, self.now)
+            lift_forfeit_in_chain(members, forfeit, OFFICIAL, self.now)
             newest.undo_repayment(_build_reason(), OFFICIAL, self.now)
+
+        self._rehearse_and_change(undo)
 
     def write_off(self, tenge: int | None = None, case: int = -1, reason: str = "-") -> None:
         with self.change(case) as member:

@@ -437,7 +437,6 @@ class Chain:
         """A write-off forgives only the excess that there was before a change, or that a mistake may have hidden."""
         needed = before._take_back(before.unconfirmed).forgivable
         slots = (self.excess - self.given_up) - (before.excess - before.given_up)
-        slots |= self.excess - before.excess
         if self.sent != before.sent:
             needed += before._sum_returns_that_may_hide_debts()
             slots = self.sent + before.sent

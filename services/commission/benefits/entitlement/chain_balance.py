@@ -5,7 +5,6 @@ A debt stays in the case that sent the money, and only the newest case pays.
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
 from decimal import Decimal
 from itertools import combinations, pairwise
 
@@ -34,12 +33,6 @@ def calculate_added_debt(cases: Sequence[CaseBalance], granted: MonthlySums) -> 
     """Return how much more the chain would owe with these sums."""
     present = sum(total(case.owed) for case in balance_chain(cases))
     return max(sum((total(case.owed) for case in balance_with_sums(cases, granted)), ZERO) - present, ZERO)
-
-
-def list_months_of_added_excess(cases: Sequence[CaseBalance], newest: CaseBalance) -> set[date]:
-    """Return the months in which the chain's excess would grow if its latest case had the balance `newest`."""
-    present = add(*(case.excess for case in cases))
-    return set(deduct(add(*(case.excess for case in balance_chain([*cases[:-1], newest]))), present))
 
 
 def calculate_net_debt(cases: Sequence[CaseBalance]) -> Decimal:

@@ -3,10 +3,10 @@
 A chain is a list of entitlements, oldest first. Nothing here loads or saves.
 """
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import datetime
 from decimal import Decimal
 from typing import NamedTuple
 from uuid import UUID
@@ -22,7 +22,11 @@ from services.commission.benefits.entitlement.rebalancing import (
     rebalance_chain,
 )
 from services.commission.benefits.entitlement.reservations import BudgetSums, add_by_budget, negate
-from services.commission.benefits.entitlement.write_offs import let_needless_write_offs_lapse
+from services.commission.benefits.entitlement.write_offs import (
+    Rehearsal,
+    let_needless_write_offs_lapse,
+    list_months_of_new_debt,
+)
 from shared.contracts.commission import Giving
 
 
@@ -64,7 +68,7 @@ def change_chain(
     unconfirmed_raise: MonthlySums,
     is_correctable: bool,
     may_overdraw: bool = False,
-    new_debt_months: Collection[date] = (),
+    rehearsal: Rehearsal | None = None,
 ) -> Iterator[list[ReservationChange]]:
     """Balance the chain after the block, which may change any member. The yielded list is complete on exit.
 
@@ -75,7 +79,9 @@ def change_chain(
     with keep_money_in_its_budget(chain, at):
         if len(chain) > 1:
             correct_balance_of_earlier_release(chain, at)
-        let_needless_write_offs_lapse(chain, unconfirmed_raise, new_debt_months, at, is_correctable=is_correctable)
+        if any(member.write_offs for member in chain):
+            months = list_months_of_new_debt(chain, entitlement, rehearsal) if rehearsal else ()
+            let_needless_write_offs_lapse(chain, unconfirmed_raise, months, at, is_correctable=is_correctable)
         yield changes
         if len(chain) > 1:
             rebalance_chain(chain, at)

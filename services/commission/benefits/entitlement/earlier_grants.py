@@ -24,6 +24,7 @@ from services.commission.benefits.entitlement.refusals import (
     ValueAlreadyPaidFor,
 )
 from services.commission.benefits.entitlement.schedule import describe_answer_in_all_languages
+from services.commission.benefits.entitlement.values import PaymentStop
 from shared.case.answers import collect_case_answers
 from shared.case.case import Case
 from shared.case.money.benefit_texts import get_benefit_definition
@@ -132,6 +133,12 @@ async def claim_coverage(work: UnitOfWork, case: Case, entitlement: Entitlement,
     await link_application_to_beneficiaries(work, case, entitlement)
 
 
+def exclude_sum_awaiting_claim(coverage: Coverage, entitlement: Entitlement, stops: Iterable[PaymentStop]) -> Coverage:
+    """If one of these stops spares a one-time sum only until the head claims it, the grant is not entitled to it."""
+    awaits_claim = not entitlement.gives.every and any(entitlement.stop_entries[stop].spares_paid for stop in stops)
+    return replace(coverage, entitled=frozenset()) if awaits_claim else coverage
+
+
 async def is_stopped_sum_granted_again(work: UnitOfWork, chain: BenefitChain, *, counts_debts: bool) -> bool:
     """Return whether another application has taken the place of the chain's one-time benefit.
 
@@ -147,10 +154,7 @@ async def is_stopped_sum_granted_again(work: UnitOfWork, chain: BenefitChain, *,
     subjects = find_all_subjects(await load_grants(work, case, entitlement))
     slots = frozenset(Slot(definition.code, subject, period) for subject in subjects for period in periods)
     own = await load_coverage_in_force(work, case)
-    if not counts_debts:
-        own = replace(own, held=slots)
-    elif any(entitlement.stop_entries[stop].spares_paid for stop in entitlement.stops):
-        own = replace(own, entitled=frozenset())  # The sum is kept only until the head claims it.
+    own = exclude_sum_awaiting_claim(own, entitlement, entitlement.stops) if counts_debts else replace(own, held=slots)
     found = await _find_barred_slots(work, case, definition, subjects, own)
     return any(barred & slots for _, barred in found)
 

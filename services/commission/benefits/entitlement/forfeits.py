@@ -1,13 +1,14 @@
 """Rules for a part of a grant that the recipient loses by a demand, or gives back voluntarily."""
 
+from collections.abc import Sequence
 from datetime import datetime
 from decimal import Decimal
 from uuid import UUID
 
 from services.commission.benefits.entitlement.chain import BenefitChain
+from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.refusals import DebtComesFirst, ReturnExceedsKeptSum
 from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
-from services.commission.benefits.entitlement.write_offs import list_months_overpaid_by_forfeit
 from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -26,14 +27,15 @@ async def forfeit_from_benefit(
     """Return how much of the sum the recipient still had."""
     if part := min(amount, chain.kept_sum):
         newest = chain.entitlements[-1]
-        months = list_months_overpaid_by_forfeit(chain.entitlements, part)
-        async with save_entitlement_and_budget_on_exit(work, newest, new_debt_months=months):
+        async with save_entitlement_and_budget_on_exit(
+            work, newest, rehearsal=lambda _, copy: copy.forfeit(demand, part, by, work.now)
+        ):
             newest.forfeit(demand, part, by, work.now)
     return part
 
 
-def lift_forfeit_in_chain(chain: BenefitChain, forfeit: UUID, by: UUID, at: datetime) -> None:
+def lift_forfeit_in_chain(chain: Sequence[Entitlement], forfeit: UUID, by: UUID, at: datetime) -> None:
     """The caller saves the chain and adjusts the budget."""
-    for entitlement in chain.entitlements:
+    for entitlement in chain:
         if forfeit in entitlement.forfeits:
             entitlement.lift_forfeit(forfeit, by, at)

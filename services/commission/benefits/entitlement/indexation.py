@@ -37,7 +37,6 @@ from services.commission.benefits.entitlement.updates import (
     reapply_reasons_to_stop_benefit,
     save_entitlement_and_budget_on_exit,
 )
-from services.commission.benefits.entitlement.write_offs import list_months_overpaid_by_recalculation
 from shared.case.case import Case
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.money.benefit_texts import get_benefit_definition
@@ -212,12 +211,15 @@ async def apply_recalculation(
     work: UnitOfWork, entitlement: Entitlement, change: BenefitRecalculated
 ) -> BenefitRecalculated:
     """Replace the entitlement's payments, and return the event to publish. An indexation is due by law, so it may overdraw."""
-    assert change.gives
+    gives = change.gives
+    assert gives
     chain = await load_chain(work, await load_case(work, entitlement.application), entitlement)
-    overpaid = list_months_overpaid_by_recalculation(chain.entitlements, change.gives)
     async with save_entitlement_and_budget_on_exit(
-        work, entitlement, may_overdraw=change.is_indexation, new_debt_months=overpaid
+        work,
+        entitlement,
+        may_overdraw=change.is_indexation,
+        rehearsal=lambda _, copy: copy.recalculate(gives, None, work.now),
     ):
-        entitlement.recalculate(change.gives, work.actor.account, work.now, is_undoing=change.undoes is not None)
+        entitlement.recalculate(gives, work.actor.account, work.now, is_undoing=change.undoes is not None)
     owed = sum(member.overpaid_amount for member in chain.entitlements)
     return change.model_copy(update={"standing": entitlement.payment_status, "owed_in_all": f"{owed:.2f}"})

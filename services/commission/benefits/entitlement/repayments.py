@@ -1,5 +1,6 @@
 """Records what a recipient has paid to the office, and cancels such a record."""
 
+from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 from uuid import UUID
@@ -10,7 +11,7 @@ from services.commission.benefits.entitlement.commands import CancelLastRepaymen
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import is_stopped_sum_granted_again
 from services.commission.benefits.entitlement.forfeits import lift_forfeit_in_chain, require_may_give_back
-from services.commission.benefits.entitlement.monthly_sums import ZERO, total
+from services.commission.benefits.entitlement.monthly_sums import ZERO
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payment_handlers import (
     load_entitlement_for_executor,
@@ -32,8 +33,6 @@ from services.commission.benefits.entitlement.updates import (
     load_benefit_recipients,
     save_entitlement_and_budget_on_exit,
 )
-from services.commission.benefits.entitlement.values import Repayment
-from services.commission.benefits.entitlement.write_offs import list_months_overpaid_by_forfeit
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.bank_documents import identify_bank_document
@@ -48,8 +47,11 @@ async def record_repayment(
 ) -> str:
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
     chain = await load_chain(work, case, entitlement)
-    months = _list_months_of_new_debt(chain, entitlement, command)
-    async with save_entitlement_and_budget_on_exit(work, entitlement, new_debt_months=months):
+
+    def rehearse(_: Sequence[Entitlement], copy: Entitlement) -> None:
+        copy.record_repayment(command.sum, acting.account, work.now, is_voluntary=command.voluntary)
+
+    async with save_entitlement_and_budget_on_exit(work, entitlement, rehearsal=rehearse):
         on = resolve_day_money_came(work, case, command.on)
         payers = [entitlement, *[earlier async for _, earlier in iter_earlier_entitlements(work, case)]]
         require_money_sent_by(case, on, (payment for payer in payers for payment in payer.unreturned_payments))
@@ -73,14 +75,6 @@ async def record_repayment(
             command.sum, acting.account, work.now, on, reference, is_voluntary=command.voluntary, surplus=surplus
         )
     return str(key)
-
-
-def _list_months_of_new_debt(
-    chain: BenefitChain, entitlement: Entitlement, command: RecordOverpaymentRepayment
-) -> set[date]:
-    """If more was refunded than had come in, a voluntary return makes up for that, and not for what it gives up."""
-    is_short = command.voluntary and entitlement.balance.unrefunded < 0
-    return list_months_overpaid_by_forfeit(chain.entitlements, command.sum) if is_short else set()
 
 
 async def _load_benefits_of_recipient(
@@ -132,13 +126,6 @@ def _require_surplus_confirmed(
     return surplus
 
 
-def _list_months_uncovered_without(entitlement: Entitlement, repayment: Repayment) -> set[date]:
-    """If this repayment was refunded, the voluntary returns must make up for it, and what they gave up becomes a debt."""
-    balance = entitlement.balance
-    is_short = balance.unrefunded - repayment.sum < total(balance.voluntary_excess)
-    return set(balance.voluntary_excess) if is_short and repayment not in entitlement.voluntary_repayments else set()
-
-
 async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: CancelLastRepayment) -> str:
     """Cancel a record that the recipient repaid an overpayment.
 
@@ -147,16 +134,20 @@ async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, comm
     """
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
     repayment = entitlement.find_repayment(command.repayment)
-    months = _list_months_uncovered_without(entitlement, repayment) if repayment else set()
-    async with save_entitlement_and_budget_on_exit(work, entitlement, new_debt_months=months):
-        if repayment and repayment in entitlement.voluntary_repayments:
-            chain = await load_chain(work, case, entitlement)
-            if entitlement.stops and await is_stopped_sum_granted_again(work, chain, counts_debts=False):
-                for member in chain.entitlements:
-                    for ordinal in sorted({payment.ordinal for payment in member.unreturned_payments}):
-                        member.claim_spared_payment(ordinal)
-            lift_forfeit_in_chain(chain, entitlement.derive_forfeit_id(repayment.ordinal), acting.account, work.now)
-        entitlement.undo_repayment(
-            get_payee(case, entitlement).as_personal_data(command.reason), acting.account, work.now, command.repayment
-        )
+    chain = await load_chain(work, case, entitlement)
+    voluntary = repayment if repayment in entitlement.voluntary_repayments else None
+    is_claimed = voluntary and entitlement.stops and await is_stopped_sum_granted_again(work, chain, counts_debts=False)
+    reason = get_payee(case, entitlement).as_personal_data(command.reason)
+
+    def undo(members: Sequence[Entitlement], repaid: Entitlement) -> None:
+        if is_claimed:
+            for member in members:
+                for ordinal in sorted({payment.ordinal for payment in member.unreturned_payments}):
+                    member.claim_spared_payment(ordinal)
+        if voluntary:
+            lift_forfeit_in_chain(members, repaid.derive_forfeit_id(voluntary.ordinal), acting.account, work.now)
+        repaid.undo_repayment(reason, acting.account, work.now, command.repayment)
+
+    async with save_entitlement_and_budget_on_exit(work, entitlement, rehearsal=undo):
+        undo(chain.entitlements, entitlement)
     return str(key)

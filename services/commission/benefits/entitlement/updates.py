@@ -1,8 +1,7 @@
 """Updates a granted benefit, the rest of its chain and their budgets in one commit."""
 
-from collections.abc import AsyncIterator, Collection, Sequence
+from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
-from datetime import date
 from uuid import UUID
 
 from services.commission.benefits.confirmation.unconfirmed_grants import (
@@ -12,7 +11,7 @@ from services.commission.benefits.confirmation.unconfirmed_grants import (
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
 from services.commission.benefits.entitlement.chain_changes import ReservationChange, change_chain
-from services.commission.benefits.entitlement.chain_stops import list_months_claimed_from_chain, stop_entitlements
+from services.commission.benefits.entitlement.chain_stops import stop_entitlements
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.erasures import hide_benefit_stop_reasons_of_erased_people
 from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent
@@ -25,6 +24,7 @@ from services.commission.benefits.entitlement.stop_rules import (
 )
 from services.commission.benefits.entitlement.unconfirmed_raises import find_unconfirmed_raise
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
+from services.commission.benefits.entitlement.write_offs import Rehearsal
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.payment_details import PaymentDetailsChanged
@@ -34,12 +34,12 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 @asynccontextmanager
 async def save_entitlement_and_budget_on_exit(
-    work: UnitOfWork, entitlement: Entitlement, *, may_overdraw: bool = False, new_debt_months: Collection[date] = ()
+    work: UnitOfWork, entitlement: Entitlement, *, may_overdraw: bool = False, rehearsal: Rehearsal | None = None
 ) -> AsyncIterator[None]:
     """Balance and save the entitlement's whole chain on exit, and adjust the budgets to its new cost.
 
-    The block may change any entitlement of the chain, and must not be nested. A stop or a recalculation names the
-    `new_debt_months`, in which it adds to the excess. Raises InsufficientBudget.
+    The block may change any entitlement of the chain, and must not be nested. A change that may cause a new debt
+    needs a `rehearsal`, or an old write-off could forgive that debt. Raises InsufficientBudget.
     """
     case = await load_case(work, entitlement.application)
     grants = [(case, entitlement)]
@@ -56,7 +56,7 @@ async def save_entitlement_and_budget_on_exit(
         unconfirmed_raise=await find_unconfirmed_raise(work, newest_case, newest) if has_write_offs else {},
         is_correctable=has_write_offs and len(members) > 1 and not newest_case.progress.ended,
         may_overdraw=may_overdraw,
-        new_debt_months=new_debt_months,
+        rehearsal=rehearsal,
     ) as changes:
         yield
     await adjust_money_reserved_in_budgets(work, *changes)
@@ -162,9 +162,12 @@ async def stop_chain(
     members, case = chain.entitlements, chain.case
     spares = not is_heard and await does_claim_need_hearing(work, case, reason.ground, is_claim_asked=claims_paid_sum)
     claims = claims_paid_sum and not spares
-    claimed = () if spares else list_months_claimed_from_chain(members, reason, case, claims_paid_sum=claims)
-    async with save_entitlement_and_budget_on_exit(work, members[-1], new_debt_months=claimed):
+
+    def stop(members: Sequence[Entitlement], _: Entitlement) -> None:
         stop_entitlements(members, reason, work.now, case, claims_paid_sum=claims, spares_paid=spares)
+
+    async with save_entitlement_and_budget_on_exit(work, members[-1], rehearsal=stop):
+        stop(members, members[-1])
 
 
 async def apply_reasons_to_stop_benefit(

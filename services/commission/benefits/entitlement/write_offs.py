@@ -1,31 +1,27 @@
 """Keeps a write-off from forgiving a later debt, once its own debt has gone."""
 
-from collections.abc import Collection, Sequence
-from dataclasses import replace
+from collections.abc import Callable, Collection, Sequence
+from copy import deepcopy
 from datetime import date, datetime
 from decimal import Decimal
 
-from services.commission.benefits.entitlement.chain_balance import balance_with_sums, list_months_of_added_excess
+from services.commission.benefits.entitlement.chain_balance import balance_chain, balance_with_sums
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.monthly_sums import MonthlySums, add, cap, deduct, group_by_month
-from shared.case.money.payment_status import get_granted_sum_by_month
-from shared.contracts.commission import Giving
+
+type Rehearsal = Callable[[Sequence[Entitlement], Entitlement], None]
+"""Makes a change that may cause a new debt. It gets copies of the chain and of the member that the command is about."""
 
 
-def list_months_overpaid_by_recalculation(chain: Sequence[Entitlement], gives: Giving) -> set[date]:
-    """Only a write-off depends on these months, so a chain without one is not balanced for them."""
-    if not any(member.write_offs for member in chain):
-        return set()
-    cases = [member.balance for member in chain]
-    return list_months_of_added_excess(cases, replace(cases[-1], granted=get_granted_sum_by_month(gives)))
+def list_months_of_new_debt(chain: Sequence[Entitlement], entitlement: Entitlement, rehearsal: Rehearsal) -> set[date]:
+    """Return the months in which a write-off could forgive more after the change."""
+    copies, copy = deepcopy((chain, entitlement))
+    rehearsal(copies, copy)
+    return set(deduct(_sum_forgivable(copies), _sum_forgivable(chain)))
 
 
-def list_months_overpaid_by_forfeit(chain: Sequence[Entitlement], amount: Decimal) -> set[date]:
-    """An earlier case may have paid a one-time sum for another month than that of the latest decision."""
-    if not any(member.write_offs for member in chain):
-        return set()
-    cases = [member.balance for member in chain]
-    return list_months_of_added_excess(cases, replace(cases[-1], forfeited=cases[-1].forfeited + amount))
+def _sum_forgivable(chain: Sequence[Entitlement]) -> MonthlySums:
+    return add(*(case.forgivable for case in balance_chain([member.balance for member in chain])))
 
 
 def let_needless_write_offs_lapse(
@@ -41,8 +37,6 @@ def let_needless_write_offs_lapse(
     A write-off is still needed while its own debt may come back: behind an unconfirmed raise, a successor's decision
     that can be corrected, or a return that can be cancelled. The last two give way in the `new_debt_months`.
     """
-    if not any(member.write_offs for member in chain):
-        return
     confirmed = deduct(chain[-1].granted_sums, unconfirmed_raise)
     balances = balance_with_sums([member.balance for member in chain], confirmed)
     returned = group_by_month((part.month, part.sum) for member in chain for part in member.returned_payments)

@@ -5,7 +5,6 @@ Each reason is recorded once. The same commit stops all benefits that the person
 
 from collections.abc import AsyncIterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from functools import partial
 from uuid import uuid4
 
@@ -14,7 +13,11 @@ from services.commission.benefits.confirmation.domain import ConfirmationRequest
 from services.commission.benefits.confirmation.handlers import run_or_queue
 from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
-from services.commission.benefits.entitlement.earlier_grants import claim_coverage, is_stopped_sum_granted_again
+from services.commission.benefits.entitlement.earlier_grants import (
+    claim_coverage,
+    exclude_sum_awaiting_claim,
+    is_stopped_sum_granted_again,
+)
 from services.commission.benefits.entitlement.grant_coverage import load_coverage
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payer import PayingProvider, load_payer
@@ -205,10 +208,11 @@ async def resume_chain(
     is_quashed |= is_undoing_awaited(chain, mistake)
     if not stopped:
         return
-    before = await load_coverage(work, *chain.grants[-1]) if chain.grants else None
-    awaits_claim = any(entitlement.stop_entries[stop].spares_paid for _, entitlement, stop in stopped)
-    if before and awaits_claim and not chain.entitlements[-1].gives.every:
-        before = replace(before, entitled=frozenset())  # The sum was kept only until the head would claim it.
+    before = None
+    if chain.grants:
+        newest = chain.entitlements[-1]
+        undone = [stop for _, entitlement, stop in stopped if entitlement is newest]
+        before = exclude_sum_awaiting_claim(await load_coverage(work, *chain.grants[-1]), newest, undone)
     async with save_entitlement_and_budget_on_exit(work, (chain.entitlements or [stopped[-1][1]])[-1]):
         for case, entitlement, stop in stopped:
             personal_reason = get_payee(case, entitlement).as_personal_data(reason)

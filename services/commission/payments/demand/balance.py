@@ -56,7 +56,7 @@ async def _lift_from_benefit(work: UnitOfWork, chain: BenefitChain, demand: Dema
     if chain.entitlements:
         before = await load_coverage(work, *chain.grants[-1])
         async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1]):
-            lift_forfeit_in_chain(chain, demand.id, by, work.now)
+            lift_forfeit_in_chain(chain.entitlements, demand.id, by, work.now)
         await reapply_reasons_to_stop_benefit(work, *chain.grants[-1])
         if chain.entitlements[-1].balance.refund:
             await claim_coverage(work, *chain.grants[-1], before)
