@@ -76,6 +76,22 @@ def test_only_the_part_that_was_sent_after_a_death_is_owed() -> None:
     assert chain.get_reserved_and_owed() == (1500, 1000)
 
 
+@pytest.mark.parametrize("is_stopped_first", [True, False])
+def test_stop_does_not_cancel_what_was_repaid_beyond_a_raised_sum(is_stopped_first: bool) -> None:
+    """Of the second 1,000, the raise leaves 500 owed. The recipient repays all 1,000."""
+    chain = pay_first(grant_once(1000))
+    chain.return_april()
+    chain.pay_in_cash()
+    chain.undo_return()
+    chain.replace_with(grant_once(1500))
+    chain.set_date(4, 28)
+    steps = [lambda: chain.stop(4, 25), lambda: chain.repay(1000, case=0)]
+    for step in steps if is_stopped_first else reversed(steps):
+        step()
+    assert chain.pay() == 500
+    assert chain.get_reserved_and_owed() == (1500, 0)
+
+
 def test_repaid_second_payment_does_not_spare_a_later_one() -> None:
     chain = pay_first(grant_once(1000))
     chain.return_april()

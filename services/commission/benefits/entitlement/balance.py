@@ -87,6 +87,7 @@ class EntitlementBalance:
             credited=self.credited_sums,
             forfeited=sum(self.forfeits.values(), ZERO),
             voluntary=sum((one.sum for one in self.recorded_repayments if one.settles_earliest_months), ZERO),
+            unowed=sum((one.surplus for one in self.recorded_repayments if one.surplus), ZERO),
             share=self.chain_share,
         )
 

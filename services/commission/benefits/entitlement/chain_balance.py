@@ -91,7 +91,8 @@ def _place_payments(cases: Sequence[CaseBalance]) -> list[_Placed]:
 
     1. What each case paid by its own decision fills its own month.
     2. What a successor's decision took from a paid month fills the earliest months, so that a complaint causes no debt.
-    3. What a case sent beyond its own decision fills its own month, unless it was given back.
+    3. What a case sent beyond its own decision fills its own month, unless it was given back as a debt.
+       A surplus must not reopen the month: as an unpaid sum, a stop would cancel it.
     """
     room = _Room(cases[-1], cases[-1].entitled)
     placements = [_Placed(case) for case in cases]
@@ -107,7 +108,8 @@ def _place_payments(cases: Sequence[CaseBalance]) -> list[_Placed]:
         room.fill_earliest_months(placed, room.fill_own_months(placed, sums))
     for placed in placements[:-1]:
         case = placed.case
-        unsettled = total(case.paid) + total(case.refunded) - total(placed.kept) - case.repaid - case.recovered
+        given_back = case.repaid + case.recovered - max(total(case.refunded), case.unowed)
+        unsettled = total(case.paid) - total(placed.kept) - given_back
         if room.newest.is_one_time:
             room.fill_earliest_months(placed, take(placed.rest, unsettled))
         else:

@@ -1,0 +1,16 @@
+# 8,650 tenge are sent twice, and a successor grants 12,975. Of the 8,650 that are repaid, 4,325 go back in spite of the move.
+- {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: A}, name: A}
+- {do: grant-service, at: commission A, enter: {what: living-alone, count: '2'}}
+- {do: notify, at: notification A}
+- {do: draw-pay-list, at: payments}
+- {do: record-sent-back, at: benefit A}
+- {do: choose-cash, at: benefit A}
+- {do: draw-pay-list, at: payments}
+- {do: undo-sent-back, at: benefit A, enter: {payment: '1'}}
+- {do: complain, by: applicant, at: intake A}
+- {do: satisfy-complaint, at: intake A}
+- {do: grant-service, at: commission A2, enter: {what: living-alone, count: '3'}}
+- {do: notify, at: notification A2}
+- {do: record-return, at: benefit A, enter: {sum: '8650', reference: PP-58, surplus_confirmed: true}}
+- {do: wait, enter: {days: 3}}
+- {do: tell-circumstance, at: payments, enter: {number: person-1, ground: moved-away, since: day-1}}
