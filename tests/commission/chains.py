@@ -19,7 +19,7 @@ from services.commission.benefits.entitlement.chain_stops import (
 )
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.forfeits import lift_forfeit_in_chain
-from services.commission.benefits.entitlement.monthly_sums import ZERO, add, take, total
+from services.commission.benefits.entitlement.monthly_sums import add, take, total
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
 from services.commission.benefits.entitlement.schedule import replace_schedule
 from services.commission.benefits.entitlement.stop_rules import is_chain_stopped_by, is_paid_sum_claimed_by
@@ -171,12 +171,8 @@ class Chain:
                 member.resume_benefit(stop, _build_reason(), OFFICIAL, self.now, quashed=False)
 
     def repay(self, tenge: int, case: int = -1, *, is_voluntary: bool = False) -> None:
-        amount = Decimal(tenge)
-        surplus = ZERO if is_voluntary else self.loaded.calculate_surplus(self.members[case], amount)
         self._rehearse_and_change(
-            lambda _, member: member.record_repayment(
-                amount, OFFICIAL, self.now, is_voluntary=is_voluntary, surplus=surplus
-            ),
+            lambda _, member: member.record_repayment(Decimal(tenge), OFFICIAL, self.now, is_voluntary=is_voluntary),
             case,
         )
 

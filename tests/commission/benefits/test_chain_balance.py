@@ -44,7 +44,8 @@ def build_random_chain(random: Random, *, may_cut: bool) -> list[CaseBalance]:
         build_case(draw(), decided=draw() if may_cut else [90] * 3, paid=draw(), repaid=random.choice([0, 0, 5, 70]))
         for _ in range(random.randint(1, 3))
     ]
-    return stop(random.choice([None, None, *MONTHS]), *cases)
+    since = random.choice([None, None, *MONTHS])
+    return stop(since, *(replace(case, repaid_before_hand_over=random.choice([0, case.repaid])) for case in cases))
 
 
 def list_gaps(cases: list[CaseBalance]) -> list[Decimal]:
@@ -55,7 +56,7 @@ def list_gaps(cases: list[CaseBalance]) -> list[Decimal]:
 def test_chain_owes_its_excess_and_is_due_its_gaps() -> None:
     for seed in range(400):
         cases = build_random_chain(Random(seed), may_cut=False)
-        cases = [*(replace(case, repaid=0) for case in cases[:-1]), cases[-1]]
+        cases = [*(replace(case, repaid=0, repaid_before_hand_over=0) for case in cases[:-1]), cases[-1]]
         gaps = list_gaps(cases)
         debt = sum(-gap for gap in gaps if gap < 0) - cases[-1].repaid
         debts, due = find_debts_and_due(*cases)
@@ -66,7 +67,7 @@ def test_write_off_counts_whichever_case_recorded_it() -> None:
     for seed in range(400):
         random = Random(seed)
         cases = [
-            replace(case, repaid=0, write_offs=by_month(random.choices([0, 10, 50], k=3)))
+            replace(case, repaid=0, repaid_before_hand_over=0, write_offs=by_month(random.choices([0, 10, 50], k=3)))
             for case in build_random_chain(random, may_cut=False)
         ]
         cases[-1] = replace(cases[-1], repaid=random.choice([0, 30]))
@@ -175,7 +176,7 @@ def test_repayment_frees_stopped_months_after_what_lies_outside_the_grant() -> N
 
 def test_excess_that_was_given_back_is_due_again_in_its_own_month() -> None:
     """The recipient still has 100 − 20 − 10 + 5 = 75."""
-    first = build_case([0, 40], paid=[0, 100], repaid=20, recovered=10, refunded=[0, 5])
+    first = build_case([0, 40], paid=[0, 100], repaid=20, repaid_before_hand_over=20, recovered=10, refunded=[0, 5])
     assert find_debts_and_due(first, build_case([0, 100])) == ([0, 0], [0, 25, 0])
 
 

@@ -2,7 +2,7 @@
 
 from decimal import Decimal
 
-from tests.commission.chains import Chain, grant_calculated, grant_monthly, grant_once, pay_first
+from tests.commission.chains import Chain, grant_calculated, grant_monthly, grant_once, grant_quarter, pay_first
 from tests.commission.entitlements import BUDGET_2027
 
 
@@ -27,6 +27,20 @@ def test_second_payment_counts_towards_the_successor() -> None:
     assert chain.get_reserved_and_owed() == (2000, 500)
     chain.repay(500, case=0)
     assert (chain.pay(), chain.get_reserved_and_owed()) == (0, (1500, 0))
+
+
+def test_repayment_settles_the_successors_debt_before_a_raised_month_reopens() -> None:
+    """Of April's second 600, the raise leaves 300 owed. The successor overpays May by 300."""
+    chain = pay_first(grant_quarter())
+    chain.return_april()
+    chain.pay_in_cash()
+    chain.undo_return()
+    chain.replace_with(grant_calculated([900] * 3))
+    chain.set_date(5, 26)
+    chain.pay()
+    chain.set_rate(600, month=5)
+    chain.repay(600, case=0)
+    assert (chain.pay(), chain.get_reserved_and_owed()) == (0, (900 + 600 + 600, 0))
 
 
 def test_unpaid_old_benefit_is_never_paid() -> None:

@@ -141,7 +141,7 @@ class Chain:
     `undone` holds the stops that no longer apply although their report may stand, and `claiming` those that spare no
     payment. The `sparing` ones only end what is unpaid.
     `repaid` includes what was withheld, and `offset` is by how much withholding has lowered the bank's record.
-    `unowed` is by how much each repayment exceeded the debt.
+    The `early_repayments` are the `repayments` that came before their case was replaced.
     `contested` has the stops, or the reduction, of each complaint. `late_stops` came while a one-time sum was in force.
     A refund is money for the `refund_slot`, which the latest repayment settled. The slot stays once there are
     `refund_write_offs`, which forgive a refund. The `refused_family` was above the poverty line. `forfeits` has what each
@@ -170,7 +170,8 @@ class Chain:
     payments: dict[tuple[str, int], Payment] = field(default_factory=dict)
     repaid: Decimal = ZERO
     repaid_by_case: Counter[str] = field(default_factory=Counter)
-    unowed: dict[tuple[str, int], Decimal] = field(default_factory=dict)
+    repayments: dict[str, Decimal] = field(default_factory=dict)
+    early_repayments: set[str] = field(default_factory=set)
     refund_slot: date = ONCE
     refund_write_offs: set[tuple[str, int]] = field(default_factory=set)
     offset: Decimal = ZERO
@@ -262,14 +263,15 @@ class Chain:
         return ONCE in self.granted and kept >= self.granted.total() - self.forfeits.total()
 
     def _sum_repaid_second_payment(self, sent: Counter[date]) -> Decimal:
-        """What an earlier case sent twice does not count for a one-time successor once it is repaid as a debt."""
+        """What an earlier case sent twice does not count for a one-time successor if it was repaid before that was granted."""
         earlier = self.decisions[:-1]
         if not (earlier and ONCE in self.granted):
             return ZERO
         sent_earlier = sum((self._sum_sent_by(decision.case)[ONCE] for decision in earlier), ZERO)
         twice = min(sent_earlier, sent[ONCE]) - max(sum(decision.sums.values(), ZERO) for decision in earlier)
-        voluntary = sum((total for key, total in self.forfeits.items() if key not in self.demands), ZERO)
-        return max(min(twice, self.repaid - voluntary - max(self.sent[REFUND], sum(self.unowed.values()))), ZERO)
+        repaid = sum(self.repayments.get(key, ZERO) for key in self.early_repayments if key not in self.forfeits)
+        refunded = sum(self._sum_sent_by(decision.case)[REFUND] for decision in earlier)
+        return max(min(twice, repaid - refunded), ZERO)
 
     def _sum_given_back_of_money_sent_by(self, case: str, day: date) -> Decimal:
         """A voluntary return comes first out of what its case sent later."""
@@ -296,6 +298,8 @@ class Chain:
 
     def decide(self, decision: Decision) -> None:
         """The stops that were entered under a mistaken decision follow the corrected one."""
+        for replaced in self.decisions[-1:]:
+            self.early_repayments |= {key for key in self.repayments if key.startswith(f"{replaced.case} ")}
         self.decisions.append(decision)
         self.remember(decision)
         own = {stop for stop in self.stops if self.case_by_stop.get(stop) == decision.case}

@@ -530,18 +530,18 @@ class Ledger:
 
     def repay(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
-        total = Decimal(fact.body["sum"])
+        chain.give_back(Decimal(fact.body["sum"]))
+        chain.repaid_by_case[fact.case] += Decimal(fact.body["sum"])
         chain.repayment_counts[fact.case] += 1
-        chain.unowed[fact.case, chain.repayment_counts[fact.case]] = max(total - max(chain.kept_excess, ZERO), ZERO)
-        chain.give_back(total)
-        chain.repaid_by_case[fact.case] += total
+        chain.repayments[f"{fact.case} {chain.repayment_counts[fact.case]}"] = Decimal(fact.body["sum"])
 
     def cancel_repayment(self, fact: Fact) -> None:
         chain = self.get_chain(fact)
         chain.repaid -= Decimal(fact.body["sum"])
         chain.repaid_by_case[fact.case] -= Decimal(fact.body["sum"])
-        del chain.unowed[fact.case, int(fact.body["repayment"])]
-        if chain.forfeits.pop(f"{fact.case} {fact.body['repayment']}", None):
+        key = f"{fact.case} {fact.body['repayment']}"
+        del chain.repayments[key]
+        if chain.forfeits.pop(key, None):
             self._claim_sum_if_granted_again(chain)
 
     def return_voluntarily(self, fact: Fact) -> None:

@@ -47,6 +47,8 @@ class EntitlementBalance:
     stop_entries: dict[PaymentStop, StopEntry]
     revocation_stop: PaymentStop | None
     recorded_repayments: list[Repayment]
+    repayment_count: int
+    repayment_count_at_hand_over: int
     chain_share: ChainShare
     decided_sums: MonthlySums
     credited_sums: MonthlySums
@@ -66,6 +68,7 @@ class EntitlementBalance:
             (stop.since for stop in self.stops if not self.stop_entries[stop].spares_paid), default=date.max
         )
         stopped += [(month, amount) for month, amount in self.withheld_sums.items() if month >= claimed_since]
+        last_early = self.repayment_count_at_hand_over if self.replaced_by else self.repayment_count
         return CaseBalance(
             granted=self.granted_sums,
             decided=self.decided_sums,
@@ -87,7 +90,9 @@ class EntitlementBalance:
             credited=self.credited_sums,
             forfeited=sum(self.forfeits.values(), ZERO),
             voluntary=sum((one.sum for one in self.recorded_repayments if one.settles_earliest_months), ZERO),
-            unowed=sum((one.surplus for one in self.recorded_repayments if one.surplus), ZERO),
+            repaid_before_hand_over=sum(
+                (one.sum for one in self.recorded_repayments if one.ordinal <= last_early), ZERO
+            ),
             share=self.chain_share,
         )
 

@@ -52,7 +52,7 @@ class CaseBalance:
     - `stopped`: the part of `paid` that a stop claims back. The stopped months before `spared_until` keep their money.
     - `repaid`: what the recipient gave back, and `recovered`: what was withheld for this case's debt.
     - `voluntary`: the part of `repaid` that was not owed, and settles the earliest months.
-    - `unowed`: the part of `repaid` that was recorded as a surplus, to be paid back.
+    - `repaid_before_hand_over`: the part of `repaid` that came before a successor replaced this case.
     - `write_offs`: the most that is forgiven of each month's excess. `unclaimed` acts alike, but was never claimed.
     - `refund_write_offs`: the part of `write_offs` that was made while a refund was owed, after a cancelled repayment.
     - `forfeited`: what demands and voluntary returns have taken from the grant.
@@ -77,7 +77,7 @@ class CaseBalance:
     credited: MonthlySums = field(default_factory=dict)
     forfeited: Decimal = ZERO
     voluntary: Decimal = ZERO
-    unowed: Decimal = ZERO
+    repaid_before_hand_over: Decimal = ZERO
     share: ChainShare = field(default_factory=ChainShare)
 
     def select_running(self, sums: MonthlySums) -> dict[date, Decimal]:

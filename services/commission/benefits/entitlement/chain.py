@@ -65,9 +65,7 @@ class BenefitChain:
             return ZERO
         before = [one.balance for one in self.entitlements]
         after = [
-            replace(balance, repaid=balance.repaid + repaid, unowed=balance.unowed + repaid)
-            if one is entitlement
-            else balance
+            replace(balance, repaid=balance.repaid + repaid) if one is entitlement else balance
             for one, balance in zip(self.entitlements, before, strict=True)
         ]
         return total(balance_chain(after)[-1].due) - total(balance_chain(before)[-1].due)

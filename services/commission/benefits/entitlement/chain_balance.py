@@ -91,8 +91,8 @@ def _place_payments(cases: Sequence[CaseBalance]) -> list[_Placed]:
 
     1. What each case paid by its own decision fills its own month.
     2. What a successor's decision took from a paid month fills the earliest months, so that a complaint causes no debt.
-    3. What a case sent beyond its own decision fills its own month, unless it was given back as a debt.
-       A surplus must not reopen the month: as an unpaid sum, a stop would cancel it.
+    3. What a case sent beyond its own decision fills its own month, unless it was repaid before the hand-over or withheld.
+       A later repayment must not reopen the month, because a stop would cancel the unpaid sum, but spares a refund.
     """
     room = _Room(cases[-1], cases[-1].entitled)
     placements = [_Placed(case) for case in cases]
@@ -108,7 +108,7 @@ def _place_payments(cases: Sequence[CaseBalance]) -> list[_Placed]:
         room.fill_earliest_months(placed, room.fill_own_months(placed, sums))
     for placed in placements[:-1]:
         case = placed.case
-        given_back = case.repaid + case.recovered - max(total(case.refunded), case.unowed)
+        given_back = case.repaid_before_hand_over + case.recovered - total(case.refunded)
         unsettled = total(case.paid) - total(placed.kept) - given_back
         if room.newest.is_one_time:
             room.fill_earliest_months(placed, take(placed.rest, unsettled))

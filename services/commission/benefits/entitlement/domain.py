@@ -141,7 +141,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
         self.quashed_stops: set[tuple[str, date]] = set()
         self.recorded_repayments: list[Repayment] = []
         self.last_repayment: Repayment | None = None  # the one that was last recorded or cancelled
-        self.repayment_count = 0
+        self.repayment_count = self.repayment_count_at_hand_over = 0
 
     # -- personal data
 
@@ -459,6 +459,7 @@ class Entitlement(EntitlementReservations, EntitlementEvents, Aggregate):
     def hand_over(self, successor: UUID, number: str, at: datetime) -> None:
         self.replaced_by = successor
         self.was_handed_over = True
+        self.repayment_count_at_hand_over = self.repayment_count
 
     @event(EntitlementEvents.SuccessorsEntriesPinned)
     def _record_successors_entries_pinned(self) -> None:

@@ -96,6 +96,7 @@ class EntitlementState(AggregateState):
     repayments_with_surplus: list[Repayment]
     last_repayment: Repayment | None
     repayment_count: int
+    repayment_count_at_hand_over: int
     write_offs: dict[int, WriteOff]
     write_off_count: int
 
