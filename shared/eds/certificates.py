@@ -4,7 +4,8 @@ issuer.
 
 import hashlib
 import re
-from dataclasses import dataclass
+import threading
+from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import cached_property
 from typing import Any, NamedTuple
@@ -52,6 +53,7 @@ class Certificate:
     """An X.509 certificate in DER form. It is parsed lazily, so any member may raise one of `ASN1_PARSE_ERRORS`."""
 
     der: bytes
+    _parsed: threading.local = field(default_factory=threading.local, init=False, repr=False, compare=False)
 
     @classmethod
     def parse_certificate_file(cls, content: bytes) -> list[Certificate]:
@@ -69,9 +71,12 @@ class Certificate:
         """Pickle only the DER bytes, not the cached parsed objects."""
         return Certificate, (self.der,)
 
-    @cached_property
+    @property
     def parsed_certificate(self) -> Any:
-        return load_asn1(x509.Certificate, self.der)
+        """Each thread has its own, because reading an asn1crypto value parses it further and is not thread-safe."""
+        if not hasattr(self._parsed, "certificate"):
+            self._parsed.certificate = load_asn1(x509.Certificate, self.der)
+        return self._parsed.certificate
 
     @property
     def validity_period(self) -> tuple[datetime, datetime]:
@@ -172,7 +177,7 @@ class Certificate:
             core.Sequence.load(get_original_der_bytes(self._public_key_info[0]))[0].dotted.startswith(GOST_KEY_OID)
         )
 
-    @cached_property
+    @property
     def _public_key_info(self) -> Any:
         """The key and its algorithm as a plain ASN.1 sequence, because asn1crypto parses only key types that it
         knows.

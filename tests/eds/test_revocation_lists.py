@@ -1,6 +1,7 @@
 """Tests of revocation lists, which confirm a certificate while OCSP is silent."""
 
 import asyncio
+import sys
 import threading
 from collections.abc import Iterator
 from dataclasses import replace
@@ -12,6 +13,7 @@ import pytest
 from asn1crypto import pem
 
 from shared.eds import download, revocation_list_sources
+from shared.eds.certificates import Certificate
 from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.notary import SignatureVerifier
 from shared.eds.refusals import CertificateRevocationStatusUnknown
@@ -204,3 +206,19 @@ class TestDownload:
         source, _ = server
         assert await get_verdict(build_verifier((source,))) == UNKNOWN
         assert source.problem == "the address sends more than 100 bytes"
+
+
+async def test_base_and_delta_lists_load_at_the_same_time(tmp_path: Path) -> None:
+    """Two threads read the issuer's certificate. Frequent switches between them make a race likely."""
+    root = FakeAuthority("rsa").root
+    files = write_list_sources(tmp_path, root, build_revocation_list(root), build_revocation_list(root, base_number=14))
+    interval = sys.getswitchinterval()
+    sys.setswitchinterval(1e-6)
+    try:
+        for _ in range(200):
+            issuer = Certificate(root.certificate.der)
+            sources = tuple(RevocationListSource(file.location, [issuer], file.is_delta) for file in files)
+            await revocation_list_sources.load_revocation_lists([sources], issuer)
+            assert [source.problem for source in sources] == [None, None]
+    finally:
+        sys.setswitchinterval(interval)
