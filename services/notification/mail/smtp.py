@@ -5,6 +5,7 @@ import hmac
 import re
 import smtplib
 import ssl
+import weakref
 from base64 import b64decode, b64encode
 from collections.abc import Callable
 from contextlib import suppress
@@ -96,12 +97,13 @@ class SmtpConnection:
 
     def __init__(self, connection: smtplib.SMTP) -> None:
         self._connection = connection
+        weakref.finalize(self, connection.close)  # A caller that is cancelled while a thread connects cannot close it.
 
     @classmethod
     async def connect(cls, settings: MailSettings) -> SmtpConnection:
         """Connect and log in to the mail server. Raise MailServerUnavailable on failure."""
         try:
-            return cls(await asyncio.to_thread(_open_connection, settings))
+            return await asyncio.to_thread(lambda: cls(_open_connection(settings)))
         except (smtplib.SMTPException, OSError) as error:
             raise MailServerUnavailable(type(error).__name__) from None
 
