@@ -8,7 +8,7 @@ from services.commission.benefits.entitlement.commands import ResumePayments
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_request
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
-from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
+from services.commission.benefits.entitlement.updates import make_change_that_may_cause_debt
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.benefits.stop.confirmables import RESUMPTION
 from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
@@ -71,8 +71,7 @@ async def _stop_benefit_from_its_beginning(work: UnitOfWork, case: Case, ground:
         for benefit in benefits:
             benefit.stop_for_revocation(ground, since, by, work.now)
 
-    async with save_entitlement_and_budget_on_exit(work, chain.entitlements[-1], rehearsal=stop):
-        stop(chain.entitlements, chain.entitlements[-1])
+    await make_change_that_may_cause_debt(work, chain.entitlements[-1], stop)
 
 
 async def when_revocation_is_quashed_then_restore_grant(work: UnitOfWork, row: EventRow) -> None:

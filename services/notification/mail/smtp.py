@@ -97,7 +97,8 @@ class SmtpConnection:
 
     def __init__(self, connection: smtplib.SMTP) -> None:
         self._connection = connection
-        weakref.finalize(self, connection.close)  # A caller that is cancelled while a thread connects cannot close it.
+        # If the caller is cancelled while the thread connects, nobody receives this object and can close it.
+        weakref.finalize(self, connection.close)
 
     @classmethod
     async def connect(cls, settings: MailSettings) -> SmtpConnection:

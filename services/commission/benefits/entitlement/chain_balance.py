@@ -92,7 +92,8 @@ def _place_payments(cases: Sequence[CaseBalance]) -> list[_Placed]:
     1. What each case paid by its own decision fills its own month.
     2. What a successor's decision took from a paid month fills the earliest months, so that a complaint causes no debt.
     3. What a case sent beyond its own decision fills its own month, unless it was repaid before the hand-over or withheld.
-       A later repayment must not reopen the month, because a stop would cancel the unpaid sum, but spares a refund.
+
+    A later repayment leaves the month filled, so its surplus is a refund. As an unpaid month, a stop would cancel it.
     """
     room = _Room(cases[-1], cases[-1].entitled)
     placements = [_Placed(case) for case in cases]

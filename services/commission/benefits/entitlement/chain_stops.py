@@ -1,7 +1,7 @@
 """Writes a stop to every entitlement of a chain that is already loaded."""
 
 from collections.abc import Iterator, Sequence
-from datetime import date, datetime
+from datetime import datetime
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
@@ -10,16 +10,16 @@ from shared.case.case import Case
 from shared.case.money.payment_status import is_own_month_due
 
 
-def list_months_claimed_from_chain(
+def would_stop_claim_money(
     chain: Sequence[Entitlement], reason: ReasonToStopBenefits, case: Case, *, claims_paid_sum: bool
-) -> set[date]:
+) -> bool:
     terms = _build_terms(chain, claims_paid_sum=claims_paid_sum)
     keeps_month = is_own_month_due(case, reason.ground, reason.since)
-    claimed = set()
     for member in chain:
         spared = member.list_spared_payments(reason.since, case.calendar.zone, **terms)
-        claimed |= member.list_months_claimed_by_stop(reason.since, spared, keeps_month=keeps_month)
-    return claimed
+        if member.list_months_claimed_by_stop(reason.since, spared, keeps_month=keeps_month):
+            return True
+    return False
 
 
 def stop_entitlements(

@@ -8,7 +8,7 @@ from uuid import UUID
 from services.commission.benefits.entitlement.chain import BenefitChain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.refusals import DebtComesFirst, ReturnExceedsKeptSum
-from services.commission.benefits.entitlement.updates import save_entitlement_and_budget_on_exit
+from services.commission.benefits.entitlement.updates import make_change_that_may_cause_debt
 from shared.case.case import Case
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -26,11 +26,9 @@ async def forfeit_from_benefit(
 ) -> Decimal:
     """Return how much of the sum the recipient still had."""
     if part := min(amount, chain.kept_sum):
-        newest = chain.entitlements[-1]
-        async with save_entitlement_and_budget_on_exit(
-            work, newest, rehearsal=lambda _, copy: copy.forfeit(demand, part, by, work.now)
-        ):
-            newest.forfeit(demand, part, by, work.now)
+        await make_change_that_may_cause_debt(
+            work, chain.entitlements[-1], lambda _, newest: newest.forfeit(demand, part, by, work.now)
+        )
     return part
 
 

@@ -35,7 +35,7 @@ from services.commission.benefits.entitlement.schedule import (
 )
 from services.commission.benefits.entitlement.updates import (
     reapply_reasons_to_stop_benefit,
-    save_entitlement_and_budget_on_exit,
+    make_change_that_may_cause_debt,
 )
 from shared.case.case import Case
 from shared.case.loading import load_case, load_regulation_edition_contents
@@ -214,12 +214,10 @@ async def apply_recalculation(
     gives = change.gives
     assert gives
     chain = await load_chain(work, await load_case(work, entitlement.application), entitlement)
-    async with save_entitlement_and_budget_on_exit(
-        work,
-        entitlement,
-        may_overdraw=change.is_indexation,
-        rehearsal=lambda _, copy: copy.recalculate(gives, None, work.now),
-    ):
-        entitlement.recalculate(gives, work.actor.account, work.now, is_undoing=change.undoes is not None)
+
+    def recalculate(_: Sequence[Entitlement], member: Entitlement) -> None:
+        member.recalculate(gives, work.actor.account, work.now, is_undoing=change.undoes is not None)
+
+    await make_change_that_may_cause_debt(work, entitlement, recalculate, may_overdraw=change.is_indexation)
     owed = sum(member.overpaid_amount for member in chain.entitlements)
     return change.model_copy(update={"standing": entitlement.payment_status, "owed_in_all": f"{owed:.2f}"})

@@ -31,6 +31,7 @@ from services.commission.benefits.entitlement.refusals import (
 )
 from services.commission.benefits.entitlement.updates import (
     load_benefit_recipients,
+    make_change_that_may_cause_debt,
     save_entitlement_and_budget_on_exit,
 )
 from shared.case.case import Case
@@ -134,9 +135,11 @@ async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, comm
     """
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
     repayment = entitlement.find_repayment(command.repayment)
-    chain = await load_chain(work, case, entitlement)
     voluntary = repayment if repayment in entitlement.voluntary_repayments else None
-    is_claimed = voluntary and entitlement.stops and await is_stopped_sum_granted_again(work, chain, counts_debts=False)
+    is_claimed = False
+    if voluntary and entitlement.stops:
+        chain = await load_chain(work, case, entitlement)
+        is_claimed = await is_stopped_sum_granted_again(work, chain, counts_debts=False)
     reason = get_payee(case, entitlement).as_personal_data(command.reason)
 
     def undo(members: Sequence[Entitlement], repaid: Entitlement) -> None:
@@ -148,6 +151,5 @@ async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, comm
             lift_forfeit_in_chain(members, repaid.derive_forfeit_id(voluntary.ordinal), acting.account, work.now)
         repaid.undo_repayment(reason, acting.account, work.now, command.repayment)
 
-    async with save_entitlement_and_budget_on_exit(work, entitlement, rehearsal=undo):
-        undo(chain.entitlements, entitlement)
+    await make_change_that_may_cause_debt(work, entitlement, undo)
     return str(key)

@@ -35,10 +35,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 @asynccontextmanager
 async def save_entitlement_and_budget_on_exit(
     work: UnitOfWork, entitlement: Entitlement, *, may_overdraw: bool = False, rehearsal: Rehearsal | None = None
-) -> AsyncIterator[None]:
+) -> AsyncIterator[list[Entitlement]]:
     """Balance and save the entitlement's whole chain on exit, and adjust the budgets to its new cost.
 
-    The block may change any entitlement of the chain, and must not be nested. A change that may cause a new debt
+    The block may change any entitlement of the yielded chain, and must not be nested. A change that may cause a new debt
     needs a `rehearsal`, or an old write-off could forgive that debt. Raises InsufficientBudget.
     """
     case = await load_case(work, entitlement.application)
@@ -58,7 +58,7 @@ async def save_entitlement_and_budget_on_exit(
         may_overdraw=may_overdraw,
         rehearsal=rehearsal,
     ) as changes:
-        yield
+        yield members
     await adjust_money_reserved_in_budgets(work, *changes)
     if entitlement.share:
         await work.load_stream_version_before_append(part_of(entitlement.application, entitlement.share.part))
@@ -68,6 +68,16 @@ async def save_entitlement_and_budget_on_exit(
         work.save_aggregate(member)
     if newest is not entitlement and newest.chain_share.earlier != before.share.earlier:
         await reapply_reasons_to_stop_benefit(work, newest_case, newest)
+
+
+async def make_change_that_may_cause_debt(
+    work: UnitOfWork, entitlement: Entitlement, change: Rehearsal, *, may_overdraw: bool = False
+) -> None:
+    """Rehearse the change on copies, then make it in the entitlement's chain and save that."""
+    async with save_entitlement_and_budget_on_exit(
+        work, entitlement, may_overdraw=may_overdraw, rehearsal=change
+    ) as members:
+        change(members, entitlement)
 
 
 async def adjust_money_reserved_in_budgets(work: UnitOfWork, *changes: ReservationChange) -> None:
@@ -159,15 +169,14 @@ async def stop_chain(
     is_heard: bool = False,
 ) -> None:
     """Stop every benefit of a chain. With `claims_paid_sum`, even a one-time sum that was paid in time is owed."""
-    members, case = chain.entitlements, chain.case
+    case = chain.case
     spares = not is_heard and await does_claim_need_hearing(work, case, reason.ground, is_claim_asked=claims_paid_sum)
     claims = claims_paid_sum and not spares
 
     def stop(members: Sequence[Entitlement], _: Entitlement) -> None:
         stop_entitlements(members, reason, work.now, case, claims_paid_sum=claims, spares_paid=spares)
 
-    async with save_entitlement_and_budget_on_exit(work, members[-1], rehearsal=stop):
-        stop(members, members[-1])
+    await make_change_that_may_cause_debt(work, chain.entitlements[-1], stop)
 
 
 async def apply_reasons_to_stop_benefit(

@@ -8,7 +8,7 @@ from datetime import timedelta
 from uuid import UUID
 
 from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
-from services.commission.benefits.entitlement.chain_stops import list_months_claimed_from_chain
+from services.commission.benefits.entitlement.chain_stops import would_stop_claim_money
 from services.commission.benefits.entitlement.commands import ResumePayments, StopPayments
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_for_executor
@@ -95,8 +95,8 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
 
 def _would_only_claim(chain: BenefitChain, reason: ReasonToStopBenefits, *, claims_paid_sum: bool) -> bool:
     """Return whether the stop would claim money, and nothing is left to pay."""
-    claimed = list_months_claimed_from_chain(chain.entitlements, reason, chain.case, claims_paid_sum=claims_paid_sum)
-    return bool(claimed) and not chain.entitlements[-1].balance.unpaid
+    claims = would_stop_claim_money(chain.entitlements, reason, chain.case, claims_paid_sum=claims_paid_sum)
+    return claims and not chain.entitlements[-1].balance.unpaid
 
 
 async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: ResumePayments) -> str:
