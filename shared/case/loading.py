@@ -153,6 +153,16 @@ async def load_case(work: UnitOfWork, application: UUID | str) -> Case:
     return case
 
 
+def require_no_gaps_in_loaded_cases(work: UnitOfWork) -> None:
+    """Raise EventDependencyMissing if an event of a loaded case has overtaken one that it depends on.
+
+    Each event type has its own topic, so a notice can arrive before its decision. The case then looks undecided.
+    """
+    for case in work.loaded_subjects.values():
+        if isinstance(case, Case) and not case.lacks_settled_payments and case.progress.missing_dependencies:
+            raise EventDependencyMissing(case.subject)
+
+
 async def load_case_with_predecessors(work: UnitOfWork, case: Case) -> list[Case]:
     """Return the earlier cases and this one, oldest first. One that has not reached this service has granted nothing."""
     earlier = []

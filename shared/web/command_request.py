@@ -2,12 +2,14 @@
 
 from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import dataclass, replace
+from http import HTTPStatus
 from inspect import isfunction
 from typing import Annotated, Any, Concatenate
 from uuid import UUID
 
 from fastapi import Depends, Request
 
+from shared.case.loading import require_no_gaps_in_loaded_cases
 from shared.case.people.parties import CallerIdentity
 from shared.documents.issuing import DocumentIssuer
 from shared.eds.command_signer import CommandSignatureRecorder, SigningMode
@@ -18,6 +20,7 @@ from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.kernel.store import access_log
 from shared.kernel.tracing import CommandSpanLabel, get_command_name
+from shared.refusal import Refused
 from shared.web.access import allow_roles
 from shared.web.command_execution import CommandAcceptedResponse, build_event_actor, execute_command, get_service_node
 from shared.web.commands import ActorContext
@@ -68,12 +71,19 @@ class CommandRequest:
 
         Raises OfficialIsPartyToCase if the command is an official's step in their own case. If an argument is a
         function, the handler only wraps it, so the command's span is named after that function.
+
+        A conflict with the state of a case may be untrue while the case lacks events. The caller is then told to retry.
         """
 
         async def run_command_handler(work: UnitOfWork) -> str:
             await require_portal_may_act_on_case(work, self.actor_context.caller, self.request.path_params)
             running = handler(work, self.actor_context, *args, **kwargs)
-            return await (running if self.is_own_case_allowed else self.own_case_guard.run_handler(work, running))
+            try:
+                return await (running if self.is_own_case_allowed else self.own_case_guard.run_handler(work, running))
+            except Refused as refusal:
+                if refusal.status == HTTPStatus.CONFLICT and refusal.retry_after is None:
+                    require_no_gaps_in_loaded_cases(work)
+                raise
 
         label = self.build_command_span_label(next(filter(isfunction, args), handler))
         if self.optional_key is None:

@@ -1,7 +1,9 @@
 """Drives one case in intake, and gives it the events that commission and notification would send."""
 
 import json
-from dataclasses import dataclass
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any
 from uuid import UUID, uuid4
@@ -9,6 +11,7 @@ from uuid import UUID, uuid4
 from reglament.client.client import Client
 from shared.case.case import Case
 from shared.case.disputes.hearing_guard import build_intended_refusal_event
+from shared.case.events import CaseEvent
 from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.common import CaseFact
 from shared.contracts.notification import ApplicantNotified
@@ -39,6 +42,8 @@ class RunningCase:
     id: str
     account: UUID
     provider: str
+    _is_holding_back: bool = False
+    _held_back: list[tuple[NewEventRow, CaseFact]] = field(default_factory=list)
 
     @classmethod
     async def register(
@@ -79,7 +84,10 @@ class RunningCase:
         self.counter.node.clock.at = local_time(moment)  # type: ignore[attr-defined]
 
     async def load(self) -> Case:
-        return await read_case(self.counter, self.id)
+        """Return the case as the other services know it, which includes the events that are held back."""
+        case = await read_case(self.counter, self.id)
+        held = (CaseEvent(row.id, row.source_service, row.version, row.type, body) for row, body in self._held_back)
+        return case.copy_with_events([*case.events.values(), *held])
 
     async def read_cabinet(self) -> Json:
         return await render_cabinet_state(self.counter.node, self.id)
@@ -142,10 +150,28 @@ class RunningCase:
         row = NewEventRow(
             uuid4(), f"{source}:{self.id}", version, self.id, event.name(), data, meta, datetime.now(UTC), source
         )
-        async with node.store.pool.acquire() as connection, connection.transaction():
-            await insert_events_from_other_services(connection, [row])
-        node.store.notify_commit()
+        if self._is_holding_back:
+            self._held_back.append((row, event))
+        else:
+            await self._store([row])
         node.clock.at = event.happened_at  # type: ignore[attr-defined]
+
+    @contextmanager
+    def hold_back_events(self) -> Iterator[None]:
+        """Keep the events that are received in the block from intake until `catch_up`, as a lagging topic would."""
+        self._is_holding_back = True
+        yield
+        self._is_holding_back = False
+
+    async def catch_up(self) -> None:
+        await self._store([row for row, _ in self._held_back])
+        self._held_back.clear()
+
+    async def _store(self, rows: list[NewEventRow]) -> None:
+        store = self.counter.node.store
+        async with store.pool.acquire() as connection, connection.transaction():
+            await insert_events_from_other_services(connection, rows)
+        store.notify_commit()
 
 
 async def send_refused(sender: Client, path: str, body: Json | None = None) -> tuple[int, str]:

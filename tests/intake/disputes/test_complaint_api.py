@@ -101,6 +101,22 @@ async def test_court_cancels_a_refusal_after_the_complaint_was_dismissed(case):
     assert (await case.applicant.file(dismissal["paper"]))[1] == notice
 
 
+async def test_commands_are_told_to_retry_while_a_notice_has_overtaken_its_decision(undecided):
+    case = undecided
+    with case.hold_back_events():
+        await case.receive_decision("2026-03-11 10:00", ground="not-resident")
+    await case.receive_notice("2026-03-12 10:00", "determine-refused")
+    retry = (409, "not-open-yet")
+    assert await send_refused(case.head, f"{case.path}/cancellation", {"reason": "Қате."}) == retry
+    assert await send_refused(case.applicant, f"{case.path}/complaints", {"text": "?"}) == retry
+    case.move_clock("2026-03-16 09:00")  # Without the decision, the answer looks overdue.
+    assert await send_refused(case.applicant, f"{case.path}/complaints", {"text": "?"}) == retry
+
+    await case.catch_up()
+    await complain(case)
+    assert (await read_latest_complaint(case))["about"] == "decision"
+
+
 async def test_silence_is_complained_of_only_after_the_term_and_starts_no_successor(undecided):
     case = undecided
     case.move_clock("2026-03-13 18:00")

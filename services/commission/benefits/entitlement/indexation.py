@@ -34,8 +34,8 @@ from services.commission.benefits.entitlement.schedule import (
     select_payable_months,
 )
 from services.commission.benefits.entitlement.updates import (
-    reapply_reasons_to_stop_benefit,
     make_change_that_may_cause_debt,
+    reapply_reasons_to_stop_benefit,
 )
 from shared.case.case import Case
 from shared.case.loading import load_case, load_regulation_edition_contents
