@@ -153,14 +153,19 @@ async def load_case(work: UnitOfWork, application: UUID | str) -> Case:
     return case
 
 
-def require_no_gaps_in_loaded_cases(work: UnitOfWork) -> None:
-    """Raise EventDependencyMissing if an event of a loaded case has overtaken one that it depends on.
+def require_no_gaps(case: Case) -> None:
+    """Raise EventDependencyMissing if an event of the case has overtaken one that it depends on.
 
     Each event type has its own topic, so a notice can arrive before its decision. The case then looks undecided.
     """
+    if case.progress.missing_dependencies:
+        raise EventDependencyMissing(case.subject)
+
+
+def require_no_gaps_in_loaded_cases(work: UnitOfWork) -> None:
     for case in work.loaded_subjects.values():
-        if isinstance(case, Case) and not case.lacks_settled_payments and case.progress.missing_dependencies:
-            raise EventDependencyMissing(case.subject)
+        if isinstance(case, Case) and not case.lacks_settled_payments:
+            require_no_gaps(case)
 
 
 async def load_case_with_predecessors(work: UnitOfWork, case: Case) -> list[Case]:

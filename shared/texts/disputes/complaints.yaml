@@ -159,9 +159,9 @@ problems:
   nothing-to-complain-of:
     title: {kk: "Бұл істе мұндай шағымға негіз жоқ", ru: "В этом деле нет того, на что подаётся жалоба", en: "This case has nothing of that kind to complain of"}
     fix:
-      kk: "Хабарланған және күшіндегі шешімге, көмектің тоқтатылуына не азайтылуына немесе жауаптың кешігуіне шағымдануға болады. Басқа мәселе бойынша мекемеге жазыңыз."
-      ru: "Обжаловать можно объявленное и действующее решение, прекращение или уменьшение помощи, а также просроченный ответ. О другом напишите в учреждение."
-      en: "You can complain of a decision that was announced and is in force, of a stopped or reduced benefit, or of an overdue answer. About anything else, write to the office."
+      kk: "Хабарланған және күшіндегі шешімге, көмектің тоқтатылуына не азайтылуына немесе жауаптың кешігуіне шағымдануға болады. Шешім жаңа ғана хабарланса, біраздан кейін қайталаңыз. Басқа мәселе бойынша мекемеге жазыңыз."
+      ru: "Обжаловать можно объявленное и действующее решение, прекращение или уменьшение помощи, а также просроченный ответ. Если о решении сообщили только что, повторите чуть позже. О другом напишите в учреждение."
+      en: "You can complain of a decision that was announced and is in force, of a stopped or reduced benefit, or of an overdue answer. If you have only just been told of a decision, try again shortly. About anything else, write to the office."
   complaint-subject-required:
     title: {kk: "Шағымның не туралы екені көрсетілмеген", ru: "Не указано, на что жалоба", en: "The complaint does not say what it is about"}
     fix:

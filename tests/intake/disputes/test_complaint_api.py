@@ -14,6 +14,7 @@ from tests.intake.intake_client import OTHER_IIN, PREFIX
 from tests.intake.running_case import CITIZENS_PACKAGE, RunningCase, send_refused
 from tests.support.law_today import build_short_hardship
 
+REASON = {"reason": "Қате тіркелген."}
 REASONS = {"reasons": "Ауданда тұратыны расталды."}
 
 
@@ -107,8 +108,10 @@ async def test_commands_are_told_to_retry_while_a_notice_has_overtaken_its_decis
         await case.receive_decision("2026-03-11 10:00", ground="not-resident")
     await case.receive_notice("2026-03-12 10:00", "determine-refused")
     retry = (409, "not-open-yet")
-    assert await send_refused(case.head, f"{case.path}/cancellation", {"reason": "Қате."}) == retry
-    assert await send_refused(case.applicant, f"{case.path}/complaints", {"text": "?"}) == retry
+    assert await send_refused(case.applicant, f"{case.path}/complaints", {"text": "?", "about": "decision"}) == retry
+    for command in ("cancellation", "annulment"):
+        assert await send_refused(case.head, f"{case.path}/{command}", REASON) == retry
+    assert await send_refused(case.clerk, f"{case.path}/corrections", {"name": "Әлия Серікова", **REASON}) == retry
     case.move_clock("2026-03-16 09:00")  # Without the decision, the answer looks overdue.
     assert await send_refused(case.applicant, f"{case.path}/complaints", {"text": "?"}) == retry
 

@@ -41,7 +41,7 @@ from shared.case.disputes.hearing_guard import load_policies_and_check_if_hearin
 from shared.case.disputes.refusal_grounds import require_applicable_refusal_ground
 from shared.case.eligibility import calculate_for_refusal, require_ground_not_excluded
 from shared.case.entered_answers import accept_answers_of_step
-from shared.case.loading import load_case
+from shared.case.loading import load_case, require_no_gaps
 from shared.case.money.granted_sum import has_ended_with_grant
 from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
 from shared.case.people.address import get_applicant_address
@@ -373,6 +373,7 @@ def _iter_changed_form_answers(
 
 def require_running_case(case: Case, at: datetime, now: datetime) -> None:
     case.require_case_not_ended()
+    require_no_gaps(case)
     _require_time_since_receipt(case, at, now)
 
 

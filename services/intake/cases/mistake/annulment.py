@@ -21,7 +21,7 @@ from services.intake.identity.account import accounts
 from services.intake.identity.account.notices import save_account
 from shared.case.annulment import is_annulled, require_no_annulment_request
 from shared.case.case import Case
-from shared.case.loading import load_case
+from shared.case.loading import load_case, require_no_gaps
 from shared.case.withdrawal import answer_withdrawal_requests, find_event_that_blocks_annulment
 from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -48,6 +48,7 @@ async def annul_registration(
     case = await load_current_case(work, acting, application_id)
     authorize_official_to_undo_mistake(work, acting.caller, case)
     case.require_case_not_ended()
+    require_no_gaps(case)
     require_no_annulment_request(case)
     if case.registered.channel == PORTAL_CHANNEL:
         raise OnlineApplicationNotAnnullable

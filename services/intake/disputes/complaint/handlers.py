@@ -20,7 +20,7 @@ from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
 from shared.case.delivery.guard import is_delivery_required
 from shared.case.disputes.complaints import list_complaints
-from shared.case.loading import load_case, require_no_gaps_in_loaded_cases
+from shared.case.loading import load_case, require_no_gaps
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
@@ -56,7 +56,8 @@ async def file_complaint(
     case = await _load_case_at_expected_version(work, acting, application)
     channel, received_at = authorize_applicant_request(work, acting.caller, case, command.at)
     _require_case_accepts_complaints(case)
-    require_no_gaps_in_loaded_cases(work)  # Otherwise a complaint of a decision could be filed as one of silence.
+    if command.about is None:  # A complaint of a decision that is on its way must not be filed as one of silence.
+        require_no_gaps(case)
     case.require_time_not_in_future(received_at, work.now)
     rule = _get_complaint_law_in_force(case, received_at)
     grievance = choose_complaint_subject(
