@@ -24,7 +24,7 @@ from services.commission.benefits.entitlement.recipient import ReasonToStopBenef
 from services.commission.benefits.entitlement.schedule import replace_schedule
 from services.commission.benefits.entitlement.stop_rules import is_chain_stopped_by, is_paid_sum_claimed_by
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
-from services.commission.benefits.entitlement.write_offs import Rehearsal
+from services.commission.benefits.entitlement.write_offs import ChainChange
 from services.commission.payments.balance.table import _calculate_columns
 from services.commission.payments.journal.entries import FIGURES, RESERVED
 from shared.calendar.deadline import add_months
@@ -111,7 +111,7 @@ class Chain:
             yield member
         self._save(changes)
 
-    def _rehearse_and_change(self, change: Rehearsal, case: int = -1) -> None:
+    def _rehearse_and_change(self, change: ChainChange, case: int = -1) -> None:
         with self.change(case, rehearsal=change) as member:
             change(self.members, member)
 

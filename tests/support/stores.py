@@ -16,6 +16,7 @@ import asyncpg
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import ensure_database, get_database_name, get_owner_role
 from shared.contracts.common import PublicFact
+from shared.contracts.topics import SERVICES
 from shared.kernel.commands.aggregate import DomainEvent, EventRegistry
 from shared.kernel.commands.unit_of_work import ServiceDefinition, UnitOfWork
 from shared.kernel.migrate import migrate
@@ -24,6 +25,7 @@ from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.revocations import CREATE_REVOCATIONS_TABLE_SQL
 from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL, KeyVault
+from shared.transport.watermark import save_event_delivery_watermarks
 
 ROOT = Path(__file__).parents[2]
 VAULT = "vault"
@@ -206,3 +208,8 @@ def build_minimal_service(
 ) -> ServiceDefinition:
     """Build a service definition with these domain events. It publishes nothing unless `publish` is given."""
     return ServiceDefinition(name, EventRegistry(stored or {}), publish)
+
+
+async def keep_watermarks_current(store: EventStore) -> None:
+    """Make a service that no transport feeds believe that the other services' events are never late."""
+    await save_event_delivery_watermarks(store.pool, dict.fromkeys(SERVICES, datetime(9999, 1, 1, tzinfo=UTC)))

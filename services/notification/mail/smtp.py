@@ -97,7 +97,7 @@ class SmtpConnection:
 
     def __init__(self, connection: smtplib.SMTP) -> None:
         self._connection = connection
-        # If the caller is cancelled while the thread connects, nobody receives this object and can close it.
+        # A caller that is cancelled while the thread connects never gets this object, so nobody else would close it.
         weakref.finalize(self, connection.close)
 
     @classmethod

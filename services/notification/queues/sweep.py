@@ -1,7 +1,7 @@
 """The escalation loop: it escalates overdue actions, unless events from another service are delayed."""
 
 from collections.abc import Sequence
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 from services.notification.deadline.domain import find_new_escalations
 from services.notification.deadline.rules import load_escalation_rules
@@ -13,6 +13,7 @@ from services.notification.queues.projections import (
 )
 from shared.case.loading import load_case
 from shared.contracts.topics import READERS
+from shared.kernel.checks.delays import have_events_arrived
 from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
@@ -27,7 +28,6 @@ from shared.telemetry.spans import start_span
 POLL_SECONDS = 1.0
 IDLE_POLL_SECONDS = 5.0
 """The interval while no event is stored. A demo does not slow down, because its clock can jump."""
-COUNT_UP_TO_DATE_SERVICES_SQL = "select count(*) from watermarks where source = any($1::text[]) and at > $2"
 
 
 async def run_escalation_loop(node: ServiceNode) -> None:
@@ -70,10 +70,8 @@ async def escalate_overdue_actions(node: ServiceNode) -> int:
 
 
 async def have_other_services_events_arrived(node: ServiceNode, grace: timedelta) -> bool:
-    """Return True if all events that other services recorded until `grace` ago (system time) have arrived."""
     sources = [source for source, readers in READERS.items() if node.service.name in readers]
-    current_count = await node.store.pool.fetchval(COUNT_UP_TO_DATE_SERVICES_SQL, sources, datetime.now(UTC) - grace)
-    return bool(current_count == len(sources))
+    return await have_events_arrived(node.store, sources, grace)
 
 
 async def escalate_cases(node: ServiceNode, applications: Sequence[str]) -> int:

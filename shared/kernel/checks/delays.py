@@ -4,7 +4,7 @@ This covers other services that have stopped sending, subscriptions that lag, mi
 other services, open database transactions, and events that were lost when a backup was restored.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Annotated
@@ -26,6 +26,7 @@ SELECT_NEXT_EVENT_TIME_SQL = (
     " and {} order by tx, position limit 1"
 )
 SELECT_SOURCE_SERVICE_WATERMARKS_SQL = "select source, at from watermarks"
+COUNT_UP_TO_DATE_SERVICES_SQL = "select count(*) from watermarks where source = any($1::text[]) and at > $2"
 # This transaction delays every subscription in the cluster: no event that is newer than it can be read.
 SELECT_OLDEST_TRANSACTION_SQL = """select pid, usename as role, application_name as application, xact_start as since, state
   from pg_stat_activity where backend_xid is not null and pid <> pg_backend_pid()
@@ -76,6 +77,12 @@ async def find_event_processing_delays(
         *await _find_stream_version_gaps(store),
     ]
     return [entry for entry in delays if entry and (entry.since is None or entry.since < limit)]
+
+
+async def have_events_arrived(store: EventStore, sources: Collection[str], grace: timedelta) -> bool:
+    """Return True if all events that these services recorded until `grace` ago (system time) have arrived."""
+    current_count = await store.pool.fetchval(COUNT_UP_TO_DATE_SERVICES_SQL, list(sources), datetime.now(UTC) - grace)
+    return bool(current_count == len(sources))
 
 
 async def find_oldest_transaction(store: EventStore) -> OldestOpenTransaction | None:

@@ -168,6 +168,12 @@ problems:
       kk: "Шешімді немесе көмектің тоқтатылуын таңдаңыз."
       ru: "Выберите решение или прекращение помощи."
       en: "Choose the decision or the stop of the benefit."
+  complaint-subject-not-confirmed:
+    title: {kk: "Шағым тіркелмеді: іс бойынша мәліметтер кешігіп жатыр", ru: "Жалоба не зарегистрирована: сведения по делу задерживаются", en: "The complaint was not registered: the case's data is delayed"}
+    fix:
+      kk: "Бір минуттан кейін қайта жіберіңіз. Бұл қайталанса, шағымды мекемеге тапсырыңыз: ол қабылданған күнімен тіркеледі."
+      ru: "Отправьте ещё раз через минуту. Если это повторится, подайте жалобу в учреждение: её зарегистрируют днём получения."
+      en: "Send it again in a minute. If this goes on, hand it in at the office, which records the day of receipt."
   empty-complaint:
     title: {kk: "Шағым бос", ru: "Жалоба пустая", en: "The complaint is empty"}
     fix:

@@ -1,20 +1,21 @@
 """Complaints about an application of 2 March 2026. The dates follow from articles 91 and 92 of the Code."""
 
 import re
+from datetime import date
 
 import pytest
 
 from services.intake.agencies.feed.disputes import convert_dispute_event_for_agencies
 from shared.contracts.agency_events import ComplaintDecisionRetractedData
+from shared.contracts.commission import Giving, GrantStopped
 from shared.contracts.complaints import ComplaintDecisionRetracted
 from shared.contracts.intake import RepresentativeNamed
 from shared.identity.roles import Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.intake_client import OTHER_IIN, PREFIX
 from tests.intake.running_case import CITIZENS_PACKAGE, RunningCase, send_refused
-from tests.support.law_today import build_short_hardship
+from tests.support.law_today import build_short_hardship, local_time
 
-REASON = {"reason": "Қате тіркелген."}
 REASONS = {"reasons": "Ауданда тұратыны расталды."}
 
 
@@ -107,17 +108,47 @@ async def test_commands_are_told_to_retry_while_a_notice_has_overtaken_its_decis
     with case.hold_back_events():
         await case.receive_decision("2026-03-11 10:00", ground="not-resident")
     await case.receive_notice("2026-03-12 10:00", "determine-refused")
-    retry = (409, "not-open-yet")
+    retry, mistake = (409, "not-open-yet"), {"reason": "Қате тіркелген."}
     assert await send_refused(case.applicant, f"{case.path}/complaints", {"text": "?", "about": "decision"}) == retry
     for command in ("cancellation", "annulment"):
-        assert await send_refused(case.head, f"{case.path}/{command}", REASON) == retry
-    assert await send_refused(case.clerk, f"{case.path}/corrections", {"name": "Әлия Серікова", **REASON}) == retry
+        assert await send_refused(case.head, f"{case.path}/{command}", mistake) == retry
+    assert await send_refused(case.clerk, f"{case.path}/corrections", {"name": "Әлия Серікова", **mistake}) == retry
+    assert await send_refused(case.applicant, f"{case.path}/withdrawal", {}) == retry
     case.move_clock("2026-03-16 09:00")  # Without the decision, the answer looks overdue.
     assert await send_refused(case.applicant, f"{case.path}/complaints", {"text": "?"}) == retry
 
     await case.catch_up()
     await complain(case)
     assert (await read_latest_complaint(case))["about"] == "decision"
+
+
+async def delay_events(case, source, seconds):
+    sql = "update watermarks set at = now() - make_interval(secs => $2) where source = $1"
+    await case.counter.node.store.pool.execute(sql, source, seconds)
+
+
+@pytest.mark.parametrize("source", ["commission", "notification"])
+async def test_complaint_is_not_filed_against_the_grant_while_its_stop_may_be_on_its_way(undecided, source):
+    case, path = undecided, f"{undecided.path}/complaints"
+    gives = Giving(what="living-alone", count="60", sum="259500.00", total="259500.00", first=date(2026, 3, 1))
+    await case.receive_decision("2026-03-11 10:00", gives=gives)
+    await case.receive_notice("2026-03-12 10:00", "determine-granted")
+    stop = GrantStopped(happened_at=local_time("2026-03-20 10:00"), ground="moved", since=gives.first, owed="0.00")
+    with case.hold_back_events():
+        await case.receive("commission", stop)
+    await delay_events(case, source, 31)
+
+    for about in (None, "stop", "reduction", "demand"):
+        refused = await send_refused(case.applicant, path, {"text": "?", "about": about})
+        assert refused == (409, "complaint-subject-not-confirmed")
+    await complain(case, about="decision")
+
+    await case.catch_up()
+    [offer] = [one for one in await case.applicant.get(f"{case.path}/commands") if one["name"] == "complain"]
+    assert offer["blocked"] is None
+    await delay_events(case, source, 0)
+    await complain(case, about="stop")
+    assert [one["about"] for one in (await case.applicant.get(path))["items"]] == ["decision", "stop"]
 
 
 async def test_silence_is_complained_of_only_after_the_term_and_starts_no_successor(undecided):

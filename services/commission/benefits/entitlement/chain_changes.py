@@ -23,7 +23,7 @@ from services.commission.benefits.entitlement.rebalancing import (
 )
 from services.commission.benefits.entitlement.reservations import BudgetSums, add_by_budget, negate
 from services.commission.benefits.entitlement.write_offs import (
-    Rehearsal,
+    ChainChange,
     let_needless_write_offs_lapse,
     list_months_of_new_debt,
 )
@@ -68,7 +68,7 @@ def change_chain(
     unconfirmed_raise: MonthlySums,
     is_correctable: bool,
     may_overdraw: bool = False,
-    rehearsal: Rehearsal | None = None,
+    rehearsal: ChainChange | None = None,
 ) -> Iterator[list[ReservationChange]]:
     """Balance the chain after the block, which may change any member. The yielded list is complete on exit.
 

@@ -24,7 +24,7 @@ from services.commission.benefits.entitlement.stop_rules import (
 )
 from services.commission.benefits.entitlement.unconfirmed_raises import find_unconfirmed_raise
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
-from services.commission.benefits.entitlement.write_offs import Rehearsal
+from services.commission.benefits.entitlement.write_offs import ChainChange
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.payment_details import PaymentDetailsChanged
@@ -34,7 +34,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 @asynccontextmanager
 async def save_entitlement_and_budget_on_exit(
-    work: UnitOfWork, entitlement: Entitlement, *, may_overdraw: bool = False, rehearsal: Rehearsal | None = None
+    work: UnitOfWork, entitlement: Entitlement, *, may_overdraw: bool = False, rehearsal: ChainChange | None = None
 ) -> AsyncIterator[list[Entitlement]]:
     """Balance and save the entitlement's whole chain on exit, and adjust the budgets to its new cost.
 
@@ -71,7 +71,7 @@ async def save_entitlement_and_budget_on_exit(
 
 
 async def make_change_that_may_cause_debt(
-    work: UnitOfWork, entitlement: Entitlement, change: Rehearsal, *, may_overdraw: bool = False
+    work: UnitOfWork, entitlement: Entitlement, change: ChainChange, *, may_overdraw: bool = False
 ) -> None:
     """Rehearse the change on copies, then make it in the entitlement's chain and save that."""
     async with save_entitlement_and_budget_on_exit(

@@ -9,11 +9,13 @@ from services.commission.benefits.entitlement.chain_balance import balance_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.monthly_sums import MonthlySums, add, cap, deduct, group_by_month
 
-type Rehearsal = Callable[[Sequence[Entitlement], Entitlement], None]
-"""Makes a change that may cause a new debt. It gets copies of the chain and of the member that the command is about."""
+type ChainChange = Callable[[Sequence[Entitlement], Entitlement], None]
+"""Makes a change that may cause a new debt. It gets the chain and the command's member, or copies in a rehearsal."""
 
 
-def list_months_of_new_debt(chain: Sequence[Entitlement], entitlement: Entitlement, rehearsal: Rehearsal) -> set[date]:
+def list_months_of_new_debt(
+    chain: Sequence[Entitlement], entitlement: Entitlement, rehearsal: ChainChange
+) -> set[date]:
     """Return the months in which a write-off could forgive more after the change."""
     copies, copy = deepcopy((chain, entitlement))
     rehearsal(copies, copy)

@@ -24,11 +24,7 @@ class FileComplaint(BackdatableCommand):
     A clerk may set `at` to the time when the office received the complaint. An applicant's `at` is ignored.
     """
 
-    about: ComplaintSubject | None = Field(
-        None,
-        description="Needed if several things can be complained of. Always send it if you can: without it, the subject "
-        "is chosen from the events that have reached intake",
-    )
+    about: ComplaintSubject | None = Field(None, description="Needed if several things can be complained of")
     reduction: UUID | None = Field(
         None, description="Which reduction or demand, from the offered command. Defaults to the latest"
     )

@@ -14,7 +14,13 @@ from services.intake.disputes.complaint.domain import (
     ComplaintFiling,
     calculate_complaint_deadlines,
 )
-from services.intake.disputes.complaint.subjects import choose_complaint_subject, require_retractable_decision
+from services.intake.disputes.complaint.subjects import (
+    LEAST_TIME_TO_WRITE_COMPLAINT,
+    SERVICES_THAT_ADD_GRIEVANCES,
+    choose_complaint_subject,
+    may_late_event_change_subject,
+    require_retractable_decision,
+)
 from services.intake.disputes.successor.handlers import cancel_decision, cancel_decision_if_complaint_succeeded
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
@@ -27,6 +33,7 @@ from shared.documents.issuing import DocumentIssuer
 from shared.documents.published import load_act_document_settings
 from shared.documents.requisites import APPEAL_AUTHORITY_PARTY_CODE, find_party_official_details
 from shared.identity.roles import Role
+from shared.kernel.checks.delays import have_events_arrived
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.documents import find_document_metadata_by_digest
 from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
@@ -53,13 +60,17 @@ async def file_complaint(
 
     The id is derived from the number of complaints in the case, so two concurrent filings cause a version conflict.
     """
+    # Ask before loading, or the case could lack the events that have arrived in between.
+    is_current = await have_events_arrived(work.store, SERVICES_THAT_ADD_GRIEVANCES, LEAST_TIME_TO_WRITE_COMPLAINT)
     case = await _load_case_at_expected_version(work, acting, application)
     channel, received_at = authorize_applicant_request(work, acting.caller, case, command.at)
     _require_case_accepts_complaints(case)
-    if command.about is None:  # A complaint of a decision that is on its way must not be filed as one of silence.
-        require_no_gaps(case)
     case.require_time_not_in_future(received_at, work.now)
     rule = _get_complaint_law_in_force(case, received_at)
+    if may_late_event_change_subject(command.about, command.reduction):
+        require_no_gaps(case)
+        if not is_current:
+            raise refusals.ComplaintSubjectNotConfirmed
     grievance = choose_complaint_subject(
         case,
         command.about,
