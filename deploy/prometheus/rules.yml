@@ -69,7 +69,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.service }}: the watermark of {{ $labels.source }} is {{ $value }} s old; overdue steps are not escalated"
+          summary: "{{ $labels.service }}: the watermark of {{ $labels.source }} is {{ $value }} s old; escalations or complaints may wait"
       - alert: TransactionOpen
         expr: max(reglament_oldest_transaction_seconds) > 30
         labels: {severity: critical}

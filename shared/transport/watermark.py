@@ -17,6 +17,10 @@ The margin is needed because an event's timestamp is taken shortly before its co
 """
 WATERMARK_RETRY_SECONDS = 1.0
 """How soon a watermark is tried again after a failure, or if its events were still being delivered."""
+SELECT_OLDEST_HIDDEN_EVENT_TIME_SQL = (
+    "select min(at) from events where tx >= pg_snapshot_xmin(pg_current_snapshot()) and "
+    + OWN_INTEGRATION_EVENTS_FILTER
+)
 SAVE_WATERMARKS_SQL = (
     "insert into watermarks(source, at) select * from unnest($1::text[], $2::timestamptz[])"
     " on conflict (source) do update set at = greatest(watermarks.at, excluded.at)"
@@ -31,7 +35,10 @@ class WatermarkCandidate(NamedTuple):
 
 
 async def read_watermark_candidate(source: EventStore) -> WatermarkCandidate:
-    until = datetime.now(UTC) - WATERMARK_SAFETY_MARGIN
+    """`until` stays before any committed event that an older open transaction hides from `head`."""
+    now = datetime.now(UTC)
+    hidden_since = await source.pool.fetchval(SELECT_OLDEST_HIDDEN_EVENT_TIME_SQL)
+    until = min(now, hidden_since or now) - WATERMARK_SAFETY_MARGIN
     return WatermarkCandidate(until, await source.get_head_position(OWN_INTEGRATION_EVENTS_FILTER))
 
 

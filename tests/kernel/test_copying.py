@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Sequence
+from datetime import UTC, datetime, timedelta
 from itertools import pairwise
 from typing import Any
 from uuid import uuid4
@@ -22,6 +23,7 @@ from shared.transport.inbox_insert import (
     insert_events_from_other_services,
     insert_valid_events,
 )
+from shared.transport.watermark import read_watermark_candidate
 from tests.kernel.samples import (
     append_rows,
     begin_loan_work,
@@ -124,6 +126,20 @@ async def test_watermark_is_saved_only_after_the_events_are_copied(
     async with run_in_background(copy_events_forever(store, other_connection, CIPHER)):
         await eventually(lambda: copy_watermarks(stores))
     assert await other_connection.pool.fetchval(select_sources) == ["archive"]
+
+
+async def test_watermark_stays_before_an_event_that_an_open_transaction_hides(
+    store: EventStore, other_connection: EventStore
+) -> None:
+    recorded_at = datetime.now(UTC) - timedelta(minutes=1)
+    async with other_connection.pool.acquire() as connection, connection.transaction():
+        await connection.execute("select pg_current_xact_id()")
+        await append_rows(store, build_row("archive:abai", 1, "abai")._replace(at=recorded_at))
+        hidden = await read_watermark_candidate(store)
+    assert hidden.head == START_POSITION
+    assert hidden.until < recorded_at
+    await eventually(lambda: store.read_events_after_position(START_POSITION))
+    assert (await read_watermark_candidate(store)).until > recorded_at
 
 
 class TestDivergedHistory:

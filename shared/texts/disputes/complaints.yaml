@@ -169,11 +169,11 @@ problems:
       ru: "Выберите решение или прекращение помощи."
       en: "Choose the decision or the stop of the benefit."
   complaint-subject-not-confirmed:
-    title: {kk: "Шағым тіркелмеді: іс бойынша мәліметтер кешігіп жатыр", ru: "Жалоба не зарегистрирована: сведения по делу задерживаются", en: "The complaint was not registered: the case's data is delayed"}
+    title: {kk: "Іс мәліметтері кешігіп жатқандықтан, шағымды әзірге тіркеу мүмкін емес", ru: "Жалобу пока нельзя зарегистрировать: сведения по делу задерживаются", en: "A complaint cannot be registered yet, because the case's data is delayed"}
     fix:
-      kk: "Бір минуттан кейін қайта жіберіңіз. Бұл қайталанса, шағымды мекемеге тапсырыңыз: ол қабылданған күнімен тіркеледі."
-      ru: "Отправьте ещё раз через минуту. Если это повторится, подайте жалобу в учреждение: её зарегистрируют днём получения."
-      en: "Send it again in a minute. If this goes on, hand it in at the office, which records the day of receipt."
+      kk: "Бір минуттан кейін қайталаңыз. Мекемеге қағаз түрінде тапсырылған шағым кейін қабылданған уақытымен тіркеледі."
+      ru: "Повторите через минуту. Жалобу, сданную в учреждение на бумаге, регистрируют позже с указанием времени получения."
+      en: "Try again in a minute. A complaint that is handed in on paper is registered later, with its time of receipt."
   empty-complaint:
     title: {kk: "Шағым бос", ru: "Жалоба пустая", en: "The complaint is empty"}
     fix:

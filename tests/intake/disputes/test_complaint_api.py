@@ -138,17 +138,16 @@ async def test_complaint_is_not_filed_against_the_grant_while_its_stop_may_be_on
         await case.receive("commission", stop)
     await delay_events(case, source, 31)
 
-    for about in (None, "stop", "reduction", "demand"):
+    for about in (None, "decision", "stop"):
         refused = await send_refused(case.applicant, path, {"text": "?", "about": about})
         assert refused == (409, "complaint-subject-not-confirmed")
-    await complain(case, about="decision")
+    [offer] = [one for one in await case.applicant.get(f"{case.path}/commands") if one["name"] == "complain"]
+    assert offer["blocked"]["code"] == "complaint-subject-not-confirmed"
 
     await case.catch_up()
-    [offer] = [one for one in await case.applicant.get(f"{case.path}/commands") if one["name"] == "complain"]
-    assert offer["blocked"] is None
     await delay_events(case, source, 0)
     await complain(case, about="stop")
-    assert [one["about"] for one in (await case.applicant.get(path))["items"]] == ["decision", "stop"]
+    assert [one["about"] for one in (await case.applicant.get(path))["items"]] == ["stop"]
 
 
 async def test_silence_is_complained_of_only_after_the_term_and_starts_no_successor(undecided):

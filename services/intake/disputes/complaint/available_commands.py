@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any, get_args
 
-from services.intake.disputes.complaint import handlers, refusals
+from services.intake.disputes.complaint import handlers
 from services.intake.disputes.complaint.subjects import list_subjects_allowed_for_new_complaint
 from shared.case.case import Case
 from shared.case.disputes.complaints import CaseComplaint, describe_complaint_subject, list_complaints
@@ -78,7 +78,6 @@ def _iter_file_complaint_command(
         schema={"scans": scans} | ({} if only else {"about": text_field()}),
         summary_values={"about": titles[only]} if only else {},
         example={"text": "–", "scans": []},
-        example_refusals=(refusals.ComplaintSubjectNotConfirmed,),
     )
 
 

@@ -1,7 +1,7 @@
 """Command handlers for complaints."""
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from uuid import UUID, uuid5
 
 from services.intake.access import INTAKE_API_PREFIX
@@ -14,13 +14,7 @@ from services.intake.disputes.complaint.domain import (
     ComplaintFiling,
     calculate_complaint_deadlines,
 )
-from services.intake.disputes.complaint.subjects import (
-    LEAST_TIME_TO_WRITE_COMPLAINT,
-    SERVICES_THAT_ADD_GRIEVANCES,
-    choose_complaint_subject,
-    may_late_event_change_subject,
-    require_retractable_decision,
-)
+from services.intake.disputes.complaint.subjects import choose_complaint_subject, require_retractable_decision
 from services.intake.disputes.successor.handlers import cancel_decision, cancel_decision_if_complaint_succeeded
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
@@ -41,6 +35,10 @@ from shared.web.case_version import require_expected_case_version
 from shared.web.command_execution import build_event_actor
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
+
+SERVICES_THAT_ADD_GRIEVANCES = ("commission", "notification")
+LEAST_TIME_TO_WRITE_COMPLAINT = timedelta(seconds=30)
+"""A complaint is taken not to be about a decision that is younger than this, so intake may lag by that much."""
 
 router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications/{{application}}/complaints", tags=["complaints"])
 
@@ -65,12 +63,12 @@ async def file_complaint(
     case = await _load_case_at_expected_version(work, acting, application)
     channel, received_at = authorize_applicant_request(work, acting.caller, case, command.at)
     _require_case_accepts_complaints(case)
+    if command.about is None:  # A complaint of a decision that is on its way must not be filed as one of silence.
+        require_no_gaps(case)
     case.require_time_not_in_future(received_at, work.now)
     rule = _get_complaint_law_in_force(case, received_at)
-    if may_late_event_change_subject(command.about, command.reduction):
-        require_no_gaps(case)
-        if not is_current:
-            raise refusals.ComplaintSubjectNotConfirmed
+    if not is_current:  # `about` is no safeguard, because a form presets it from what intake knows.
+        raise refusals.ComplaintSubjectNotConfirmed
     grievance = choose_complaint_subject(
         case,
         command.about,

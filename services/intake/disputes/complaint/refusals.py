@@ -33,6 +33,7 @@ class ComplaintSubjectNotConfirmed(Refused):
     """Other services' events are late, so the complaint may be about a decision that intake does not know yet. Retry."""
 
     default_retry_after = 5
+    is_temporary = True
 
 
 class EmptyComplaint(Refused):

@@ -4,7 +4,7 @@ A grievance is a thing that an applicant can complain about: a decision, a stopp
 """
 
 from collections.abc import Collection
-from datetime import datetime, timedelta
+from datetime import datetime
 from uuid import UUID
 
 from services.intake.disputes.complaint import refusals
@@ -20,9 +20,6 @@ MAX_ONLINE_COMPLAINTS_PER_CASE = 10
 
 Each complaint adds events, which make the case slower to load in every service.
 """
-SERVICES_THAT_ADD_GRIEVANCES = ("commission", "notification")
-LEAST_TIME_TO_WRITE_COMPLAINT = timedelta(seconds=30)
-"""A complaint is taken not to be about a decision that is younger than this, so intake may lag by that much."""
 
 
 def list_contestable_decisions_or_delay(case: Case, at: datetime, *, from_delivery: bool = False) -> list[Grievance]:
@@ -42,11 +39,6 @@ def list_subjects_allowed_for_new_complaint(case: Case, at: datetime, *, is_onli
         for g in list_contestable_decisions_or_delay(case, at)
         if not _find_reason_to_refuse_complaint(case, g, is_online)
     ]
-
-
-def may_late_event_change_subject(about: ComplaintSubject | None, reduction: UUID | None) -> bool:
-    """Return whether a complaint leaves the choice to intake: of the kind, or of the latest stop, reduction or demand."""
-    return about == "stop" or (reduction is None and about in (None, *REPEATABLE_DECISIONS))
 
 
 def choose_complaint_subject(
