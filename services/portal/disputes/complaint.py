@@ -4,18 +4,19 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from services.portal.api_client import none_if_forbidden_or_not_found
-from services.portal.api_types import ApplicationResponse, AvailableCommandResponse
+from services.portal.api_types import ApplicationResponse, AvailableCommandResponse, CommandBlockedReason
 from services.portal.visit import PortalRequestContext
 
 
 class CaseComplaints(NamedTuple):
     """`filed` lists the complaints with their commands, newest first.
 
-    `filing` is the command that files a complaint, and `last_days` has the deadlines for filing one.
+    `filing` is the command that files a complaint, unless an `obstacle` blocks it. `last_days` has the deadlines for filing.
     """
 
     filed: list[Mapping[str, object]]
     filing: AvailableCommandResponse | None
+    obstacle: CommandBlockedReason | None
     last_days: Mapping[str, str]
 
 
@@ -34,5 +35,6 @@ async def fetch_complaints(
             for complaint in reversed(found["items"] if found else [])
         ],
         filing=next((c for c in commands if c["name"] == "complain" and not c["blocked"]), None),
+        obstacle=next((c["blocked"] for c in commands if c["name"] == "complain"), None),
         last_days=summary["last_days"] if summary else {},
     )

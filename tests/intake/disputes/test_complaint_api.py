@@ -142,7 +142,7 @@ async def test_complaint_is_not_filed_against_the_grant_while_its_stop_may_be_on
         refused = await send_refused(case.applicant, path, {"text": "?", "about": about})
         assert refused == (409, "complaint-subject-not-confirmed")
     [offer] = [one for one in await case.applicant.get(f"{case.path}/commands") if one["name"] == "complain"]
-    assert offer["blocked"]["code"] == "complaint-subject-not-confirmed"
+    assert offer["blocked"]["temporary"]
 
     await case.catch_up()
     await delay_events(case, source, 0)

@@ -1,13 +1,18 @@
 """Complaints in whole cases of 2026. The dates follow from articles 91 and 92 of the Code and article 25 of the Law."""
 
 import asyncio
+from datetime import timedelta
 
+import pytest
+
+from services.intake.disputes.complaint import handlers
 from tests.journeys.disputes.short_cases import (
     play_monthly_grant,
     play_refusal,
 )
 from tests.journeys.filing import INTAKE, create_registered_application
 from tests.journeys.installation import Installation
+from tests.journeys.plain_pages import open_page
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.messages import list_step_messages
 
@@ -41,6 +46,17 @@ async def test_complaint_keeps_its_deadlines_and_ends_in_a_successor(installatio
     assert [filed["number"] in message["text"] for message in messages] == [True] * 4
     assert (messages[-1]["title"], REASONS["reasons"] in messages[-1]["text"]) == ("The complaint was satisfied", True)
     assert await case.list_offers(case.applicant) == set()
+
+
+async def test_page_says_why_it_offers_no_complaint_while_events_are_late(
+    installation: Installation, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    case = await play_refusal(installation)
+    await installation.wait_until_consistent(case.driver.application)
+    monkeypatch.setattr(handlers, "LEAST_TIME_TO_WRITE_COMPLAINT", timedelta(0))
+    page = await open_page(installation, case.applicant, f"/cases/{case.driver.application}")
+    assert "A complaint cannot be registered yet" in page.response.text
+    assert 'data-command="complain"' not in page.response.text
 
 
 async def test_debt_is_not_asked_for_during_a_complaint_and_goes_with_the_stop(installation: Installation) -> None:
