@@ -29,7 +29,14 @@ from tests.support.aggregate_read_models import (
 )
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
-RETRYABLE_ERROR_CODES = {"unknown-application", "step-not-open-yet", "not-open-yet", "not-told-yet", "not-found"}
+RETRYABLE_ERROR_CODES = {
+    "unknown-application",
+    "step-not-open-yet",
+    "not-open-yet",
+    "not-told-yet",
+    "not-found",
+    "complaint-subject-not-confirmed",
+}
 """The error codes that a service returns while the events it needs have not arrived yet."""
 SUBJECT_EVENTS_SQL = """select e.id, not exists(
     select from cursors c where c.name = any($2::text[]) and (c.tx, c.position) < (e.tx, e.position)

@@ -11,12 +11,11 @@ from services.portal.visit import PortalRequestContext
 class CaseComplaints(NamedTuple):
     """`filed` lists the complaints with their commands, newest first.
 
-    `filing` is the command that files a complaint, unless an `obstacle` blocks it. `last_days` has the deadlines for filing.
+    `filing` is the command that files a complaint, and `last_days` has the deadlines for filing one.
     """
 
     filed: list[Mapping[str, object]]
     filing: AvailableCommandResponse | None
-    obstacle: CommandBlockedReason | None
     last_days: Mapping[str, str]
 
 
@@ -35,6 +34,11 @@ async def fetch_complaints(
             for complaint in reversed(found["items"] if found else [])
         ],
         filing=next((c for c in commands if c["name"] == "complain" and not c["blocked"]), None),
-        obstacle=next((c["blocked"] for c in commands if c["name"] == "complain"), None),
         last_days=summary["last_days"] if summary else {},
     )
+
+
+def find_obstacle_to_complaint(commands: Sequence[AvailableCommandResponse]) -> CommandBlockedReason | None:
+    """Return why the applicant or the clerk cannot file a complaint for the moment."""
+    reasons = (c["blocked"] for c in commands if c["name"] in ("complain", "register-complaint"))
+    return next((reason for reason in reasons if reason and not reason["barred"]), None)

@@ -54,9 +54,11 @@ async def test_page_says_why_it_offers_no_complaint_while_events_are_late(
     case = await play_refusal(installation)
     await installation.wait_until_consistent(case.driver.application)
     monkeypatch.setattr(handlers, "LEAST_TIME_TO_WRITE_COMPLAINT", timedelta(0))
-    page = await open_page(installation, case.applicant, f"/cases/{case.driver.application}")
-    assert "A complaint cannot be registered yet" in page.response.text
-    assert 'data-command="complain"' not in page.response.text
+    path = f"/cases/{case.driver.application}"
+    for reader, tab in ((case.applicant, ""), (case.clerk, ""), (case.clerk, "?part=commands")):
+        page = (await open_page(installation, reader, path + tab)).response.text
+        assert page.count("A complaint cannot be registered yet") == 1
+        assert f'{path}/complain"' not in page
 
 
 async def test_debt_is_not_asked_for_during_a_complaint_and_goes_with_the_stop(installation: Installation) -> None:
