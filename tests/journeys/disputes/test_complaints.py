@@ -53,12 +53,17 @@ async def test_page_says_why_it_offers_no_complaint_while_events_are_late(
 ) -> None:
     case = await play_refusal(installation)
     await installation.wait_until_consistent(case.driver.application)
-    monkeypatch.setattr(handlers, "LEAST_TIME_TO_WRITE_COMPLAINT", timedelta(0))
     path = f"/cases/{case.driver.application}"
-    for reader, tab in ((case.applicant, ""), (case.clerk, ""), (case.clerk, "?part=commands")):
+
+    async def count_links_and_reasons(reader, tab):
         page = (await open_page(installation, reader, path + tab)).response.text
-        assert page.count("A complaint cannot be registered yet") == 1
-        assert f'{path}/complain"' not in page
+        links = page.count(f'{path}/complain"') + page.count(f'{path}/register-complaint"')
+        return links, page.count("A complaint cannot be registered yet")
+
+    pages = ((case.applicant, ""), (case.clerk, ""), (case.clerk, "?part=commands"))
+    assert [await count_links_and_reasons(*page) for page in pages] == [(1, 0)] * 3
+    monkeypatch.setattr(handlers, "LEAST_TIME_TO_WRITE_COMPLAINT", timedelta(0))
+    assert [await count_links_and_reasons(*page) for page in pages] == [(0, 1)] * 3
 
 
 async def test_debt_is_not_asked_for_during_a_complaint_and_goes_with_the_stop(installation: Installation) -> None:
