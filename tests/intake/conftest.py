@@ -19,7 +19,7 @@ from tests.intake.online_applicant import OnlineApplicant
 from tests.intake.published_editions import publish_or_copy_editions
 from tests.support.apis import build_with_borrowed_routes
 from tests.support.in_process_jobs import in_process_jobs  # noqa: F401 - a fixture
-from tests.support.stores import FixedClock, keep_watermarks_current, open_empty_vault
+from tests.support.stores import FAR_FUTURE, FixedClock, open_empty_vault, set_watermarks
 from tests.support.typesetting import skip_typesetting  # noqa: F401 - a fixture
 from tests.support.warm_stores import WarmStores
 
@@ -43,7 +43,7 @@ async def node(
     async with warm_stores.lend("intake") as store:
         node = build(store, intake_vault, FixedClock(MONDAY))
         await publish_or_copy_editions(node, procedures.values())
-        await keep_watermarks_current(store)
+        await set_watermarks(store, FAR_FUTURE)
         await node.start()
         yield node
         await node.stop()

@@ -23,9 +23,6 @@ from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.procedure.editions import PublishedEdition, load_all_editions
 from shared.transport.inbox_insert import insert_events_from_other_services
 
-SET_WATERMARK_SQL = (
-    "insert into watermarks(source, at) values($1, $2) on conflict (source) do update set at = excluded.at"
-)
 PROCEDURE = "karaganda-2019/new-business-ideas"
 PROVIDER = "karaganda-region"
 SITTING = UUID(int=71)
@@ -258,9 +255,3 @@ class CaseStory:
     async def accept_withdrawal(self, request: NewEventRow, at: datetime) -> NewEventRow:
         event = ApplicationWithdrawn(happened_at=at, ends="withdrawn", request=request.id, asked_at=at)
         return await self.add_event("commission", event)
-
-
-async def advance_watermarks(store: EventStore, until: datetime | None = None) -> None:
-    """Record that all other services have published their events up to this system time (default: now)."""
-    for source in ("intake", "expertise", "commission"):
-        await store.pool.execute(SET_WATERMARK_SQL, source, until or datetime.now(UTC))

@@ -27,8 +27,9 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import Conflict
 from shared.procedure.editions import parse_edition
 from tests.notification.case_of_today import CaseOfToday, build_complaint, personal
-from tests.notification.story import PROVIDER, advance_watermarks
+from tests.notification.story import PROVIDER
 from tests.support.law_today import build_hardship, local_time
+from tests.support.stores import set_watermarks
 
 MARCH = date(2026, 3, 1)
 
@@ -202,7 +203,7 @@ async def test_complaint_in_an_ended_case_reaches_the_head_once(harness, story):
     assert "article 91" in task.why[-1]
 
     harness.clock.at = local_time("2026-05-12 09:00")
-    await advance_watermarks(harness.store)
+    await set_watermarks(harness.store)
     assert [await escalate_overdue_actions(harness.node) for _ in range(2)] == [1, 0]
     assert [(t.role, t.overdue, t.escalated) for t in await read_queue(Role.HEAD)] == [("head", True, True)]
     [escalation] = (await harness.cabinet_state(story))["escalations"]

@@ -14,7 +14,8 @@ from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.store.event_store import EventAppendBatch, EventRow
 from shared.web.commands import ActorContext
 from tests.notification.harness import NotificationHarness
-from tests.notification.story import DOCUMENT_ISSUER, ON_PAPER, CaseStory, advance_watermarks, official_caller, utc
+from tests.notification.story import DOCUMENT_ISSUER, ON_PAPER, CaseStory, official_caller, utc
+from tests.support.stores import set_watermarks
 
 # The check is due on Wednesday 27 November 18:30: 2 working days from Monday 10:10.
 DUE = utc(11, 27, 12, 30)
@@ -31,7 +32,7 @@ class TestOverdueCheck:
         await story.register()
         await harness.wait_until_idle()
         harness.clock.at = AFTER_GRACE
-        await advance_watermarks(harness.store)
+        await set_watermarks(harness.store)
 
     async def test_overdue_action_is_escalated_to_the_head_once(
         self, harness: NotificationHarness, story: CaseStory
@@ -64,7 +65,7 @@ class TestOverdueCheck:
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
         lagging = datetime.now(UTC) - load_escalation_rules().grace_period - timedelta(minutes=1)
-        await advance_watermarks(harness.store, lagging)
+        await set_watermarks(harness.store, lagging)
         assert await escalate_overdue_actions(harness.node) == 0
         assert await escalation_events(harness, story) == []
 
@@ -110,7 +111,7 @@ class TestMovedDeadline:
         await story.register()
         await harness.wait_until_idle()
         harness.clock.at = AFTER_GRACE
-        await advance_watermarks(harness.store)
+        await set_watermarks(harness.store)
         await escalate_overdue_actions(harness.node)
         await harness.wait_until_idle()
         until, reason = utc(11, 28, 12, 30), story.personal("Сот шешімі күтілуде.")
@@ -166,7 +167,7 @@ class TestManyOverdueCases:
         await harness.wait_until_idle()
         await insert_orphan_task(harness, DUE)
         harness.clock.at = AFTER_GRACE
-        await advance_watermarks(harness.store)
+        await set_watermarks(harness.store)
         await asyncio.gather(escalate_overdue_actions(harness.node), escalate_overdue_actions(harness.node))
         await escalate_overdue_actions(harness.node)
         assert [len(await escalation_events(harness, case_story)) for case_story in stories] == [1] * 5
@@ -182,7 +183,7 @@ class TestFailedWrite:
             await case_story.register()
         await harness.wait_until_idle()
         harness.clock.at = AFTER_GRACE
-        await advance_watermarks(harness.store)
+        await set_watermarks(harness.store)
         append = harness.store.append
 
         async def refuse_one(batch: EventAppendBatch) -> None:
@@ -209,7 +210,7 @@ class TestCancelledSitting:
         await story.unschedule(utc(12, 3, 4))
         await harness.wait_until_idle()
         harness.clock.at = utc(12, 3, 5)
-        await advance_watermarks(harness.store)
+        await set_watermarks(harness.store)
 
     async def test_reopened_step_that_was_done_on_time_is_not_escalated(
         self, harness: NotificationHarness, story: CaseStory
@@ -232,7 +233,7 @@ class TestCancelledSitting:
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
         harness.clock.at = utc(12, 3, 5)
-        await advance_watermarks(harness.store)
+        await set_watermarks(harness.store)
         assert await escalate_overdue_actions(harness.node) == 1
         story.hold_back_events = True
         convening, cancelling = await story.schedule(), await story.unschedule(utc(12, 3, 4))
@@ -256,7 +257,7 @@ class TestPartlySignedContract:
         await harness.wait_until_idle()
         # 10 working days from Monday 9 December; 16 and 17 were holidays: Wednesday 25 December
         harness.clock.at = utc(12, 25, 12, 36)
-        await advance_watermarks(harness.store)
+        await set_watermarks(harness.store)
         assert await escalate_overdue_actions(harness.node) == 1
         [opened] = (await harness.cabinet_state(story))["open"]
         assert (opened["missing"], opened["once_in_time"]) == (["financial-agency", "applicant"], False)
@@ -271,7 +272,7 @@ class TestTotalLimit:
         await story.admit(utc(2, 3, 5, year=2020))
         await harness.wait_until_idle()
         harness.clock.at = utc(2, 3, 6, year=2020)
-        await advance_watermarks(harness.store)
+        await set_watermarks(harness.store)
 
     async def test_case_goes_to_the_head_once_although_its_open_step_is_on_time(
         self, harness: NotificationHarness, story: CaseStory

@@ -13,8 +13,9 @@ from shared.contracts.intake import Absence, AbsencesRecorded, ExecutorAssigned,
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from tests.notification.harness import SECRET, SIGNING_KEY, make_token
-from tests.notification.story import PROVIDER, advance_watermarks, utc
+from tests.notification.story import PROVIDER, utc
 from tests.support.apis import build_with_borrowed_routes
+from tests.support.stores import set_watermarks
 
 ERLAN, DANA, GULNAR = (UUID(int=n) for n in (93, 94, 95))
 
@@ -76,7 +77,7 @@ async def test_today_filter_uses_the_local_date_not_utc(harness, get_work, two_o
 
 async def test_tasks_of_several_roles_form_one_list(harness, get_work, two_open_checks):
     harness.clock.at = utc(11, 27, 12, 36)
-    await advance_watermarks(harness.store)
+    await set_watermarks(harness.store)
     await escalate_overdue_actions(harness.node)
     await harness.wait_until_idle()
     of_head = await get_work(ERLAN, Role.HEAD)
@@ -123,7 +124,7 @@ class TestAbsentExecutor:
 
     async def test_head_sees_the_assignee_of_an_escalated_task(self, harness, get_work):
         harness.clock.at = utc(11, 28, 12, 36)
-        await advance_watermarks(harness.store)
+        await set_watermarks(harness.store)
         await escalate_overdue_actions(harness.node)
         await harness.wait_until_idle()
         holders = [item["holder"] for item in (await get_work(GULNAR, Role.HEAD))["items"]]

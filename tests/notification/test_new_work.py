@@ -25,10 +25,10 @@ from tests.notification.story import (
     ON_PAPER,
     PROVIDER,
     SITTING,
-    advance_watermarks,
     official_caller,
     utc,
 )
+from tests.support.stores import set_watermarks
 
 ONE_DAY = timedelta(days=1)
 
@@ -51,7 +51,7 @@ async def run_mail_round(harness, smtp):
 
     async def run(after=timedelta()):
         await harness.wait_until_idle()
-        await advance_watermarks(harness.store, datetime.now(UTC) + ONE_DAY * 3)
+        await set_watermarks(harness.store, datetime.now(UTC) + ONE_DAY * 3)
         for projection in (EMAIL_RECIPIENTS_PROJECTION, OPEN_REVIEWS_PROJECTION):
             await rebuild_read_model(Projector(projection, harness.store, harness.vault))
         settings, seen = MailSettings(host="127.0.0.1", port=smtp.port), len(smtp.accepted)

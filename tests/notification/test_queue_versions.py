@@ -13,7 +13,8 @@ from shared.contracts.intake import Absence, AbsencesRecorded, ExecutorAssigned
 from shared.identity.roles import Role
 from shared.web.live_socket import WebSocketWatchMessage
 from tests.notification.harness import DANA, ERLAN, GULNAR
-from tests.notification.story import PROVIDER, advance_watermarks, official_caller, utc
+from tests.notification.story import PROVIDER, official_caller, utc
+from tests.support.stores import set_watermarks
 
 
 class Office:
@@ -84,7 +85,7 @@ async def test_version_follows_a_deadline_and_its_escalation(office, harness):
     for now, concerned in ((utc(11, 26, 6), set()), (utc(11, 27, 6), {ERLAN}), (utc(11, 27, 12, 36), {ERLAN})):
         harness.clock.at = now
         assert await office.check() == concerned
-    await advance_watermarks(harness.store)
+    await set_watermarks(harness.store)
     await escalate_overdue_actions(harness.node)
     assert await office.check() == {ERLAN, GULNAR}
     harness.clock.at = utc(11, 27, 6)  # as a demo's clock can

@@ -26,11 +26,11 @@ from tests.notification.story import (
     ON_PAPER,
     PROVIDER,
     CaseStory,
-    advance_watermarks,
     official_caller,
     utc,
 )
 from tests.support.apis import build_with_borrowed_routes
+from tests.support.stores import set_watermarks
 
 EXECUTOR = UUID(int=92)
 
@@ -123,7 +123,7 @@ class TestEscalatedTask:
         await story.register()
         await harness.wait_until_idle()
         harness.clock.at = utc(11, 27, 12, 36)  # due at 12:30, 5 minutes of grace
-        await advance_watermarks(harness.store)
+        await set_watermarks(harness.store)
 
     async def list_queue(
         self, officials: httpx.AsyncClient, role: Role, provider: str = PROVIDER

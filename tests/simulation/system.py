@@ -41,7 +41,7 @@ from tests.simulation.network import Network
 from tests.simulation.shortcuts import build_counting_replacements
 from tests.support.in_process_jobs import MODULES_THAT_START_JOBS, run_job_in_thread
 from tests.support.prepared_databases import copy_prepared_databases
-from tests.support.stores import FixedClock, keep_watermarks_current, run_postgres_without_fsync
+from tests.support.stores import FAR_FUTURE, FixedClock, run_postgres_without_fsync, set_watermarks
 from tests.support.typesetting import append_pages_if_typeset, compile_to_digest
 
 START = datetime(2026, 11, 2, 5, tzinfo=UTC)
@@ -93,7 +93,7 @@ class SimulatedSystem(EmbeddedSystem):
                 if name.startswith(("views:", "view:journal", "view:benefit_reviews", "reactions"))
             ]
         self.network = Network({service: node.store for service, node in self.nodes.items()})
-        await keep_watermarks_current(self.nodes["intake"].store)  # A replay must not depend on system time.
+        await set_watermarks(self.nodes["intake"].store, FAR_FUTURE)  # A replay must not depend on system time.
         await publish_calendars(self.nodes["intake"])
         app = self._build_gateway(self.clock, build_signature_verifier(self.nodes["intake"], self.home.secret))
         self.http = httpx.AsyncClient(base_url="http://127.0.0.1:8000", transport=httpx.ASGITransport(app))

@@ -25,12 +25,16 @@ from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.revocations import CREATE_REVOCATIONS_TABLE_SQL
 from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL, KeyVault
-from shared.transport.watermark import save_event_delivery_watermarks
 
 ROOT = Path(__file__).parents[2]
 VAULT = "vault"
 DIGITS_TO_LETTERS = str.maketrans("0123456789", "ghijklmnop")
 MARCH_2019 = datetime(2019, 3, 11, 5, tzinfo=UTC)
+FAR_FUTURE = datetime(9999, 1, 1, tzinfo=UTC)
+SET_WATERMARKS_SQL = (
+    "insert into watermarks(source, at) select unnest($1::text[]), $2"
+    " on conflict (source) do update set at = excluded.at"
+)
 DELETE_ALL_DATA_SQL = """
 set session_replication_role = replica;  -- no triggers, so the order of the tables does not matter
 do $$ declare target record; begin
@@ -210,6 +214,6 @@ def build_minimal_service(
     return ServiceDefinition(name, EventRegistry(stored or {}), publish)
 
 
-async def keep_watermarks_current(store: EventStore) -> None:
-    """Make a service that no transport feeds believe that the other services' events are never late."""
-    await save_event_delivery_watermarks(store.pool, dict.fromkeys(SERVICES, datetime(9999, 1, 1, tzinfo=UTC)))
+async def set_watermarks(store: EventStore, until: datetime | None = None) -> None:
+    """Move every service's watermark, forwards or back, to this system time (default: now)."""
+    await store.pool.execute(SET_WATERMARKS_SQL, list(SERVICES), until or datetime.now(UTC))
