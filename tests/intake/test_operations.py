@@ -14,6 +14,7 @@ from shared.identity.tokens import issue_token
 from shared.kernel.checks.event_copies import StreamVersion, read_range_of_event_digests
 from shared.kernel.store.event_store import START_POSITION
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest, save_held_back_events
+from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
 from shared.pagination import encode_cursor
 from shared.transport.dead_letters import DeadLetterCipher, KafkaRecordLocation, RejectedKafkaRecord, save_dead_letters
 from shared.transport.inbox_insert import insert_events_from_other_services
@@ -70,9 +71,13 @@ class TestDeadLetteredRecord:
 class TestProjectionFailure:
     async def test_retry_reprojects_the_failed_subject(self, counter: IntakeClient) -> None:
         application = await counter.register_application()
-        # otherwise the projection itself would release the entry inserted below
-        await eventually(lambda: register_has_items(counter))
         [event] = await counter.node.store.read_integration_events_for_subjects([application])
+
+        async def has_projection_passed_event():
+            return await get_or_create_checkpoint(counter.node.store, "applications") >= event.global_position
+
+        # Until then it would release the entry below. The row is no proof, because an overtaking fold writes it early.
+        await eventually(has_projection_passed_event)
         async with counter.node.store.pool.acquire() as connection:
             await save_held_back_events(
                 connection,
@@ -90,10 +95,6 @@ class TestProjectionFailure:
         application = await counter.register_application()
         for path in (f"/parked/applications/{application}", "/parked/applications/nothing", "/parked/nobody/nothing"):
             assert (await counter.post(f"{path}/retry", role=Role.OPERATOR)).status_code == 404
-
-
-async def register_has_items(counter: IntakeClient) -> bool:
-    return bool((await counter.get("/applications")).json()["items"])
 
 
 class TestRebuildingAReadModel:
