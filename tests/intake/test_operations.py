@@ -76,7 +76,8 @@ class TestProjectionFailure:
         async def has_projection_passed_event():
             return await get_or_create_checkpoint(counter.node.store, "applications") >= event.global_position
 
-        # Until then it would release the entry below. The row is no proof, because an overtaking fold writes it early.
+        # Folding the event would delete the dead letter that is saved below. Wait for the checkpoint, because the
+        # application's row can appear earlier, when its event overtakes bulk work.
         await eventually(has_projection_passed_event)
         async with counter.node.store.pool.acquire() as connection:
             await save_held_back_events(
