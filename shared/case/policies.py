@@ -45,6 +45,8 @@ class PolicySettings:
         return cls({(event.provider, event.policy): event for event in events})
 
     def is_on(self, policy: Policy, provider: str) -> bool:
+        if policy != Policy.STRONG_LOGIN:
+            return True
         event = self.latest_events.get((provider, policy))
         return event is not None and event.on
 
