@@ -19,7 +19,6 @@ from reglament.demo.hearing_actions import HearingActions
 from reglament.demo.intake_actions import IntakeActions
 from reglament.demo.legal_clock import are_overdue_steps_escalated
 from reglament.demo.obligation_actions import ObligationActions
-from reglament.demo.policies import enable_policies_temporarily
 from reglament.demo.result_actions import ResultActions
 from reglament.demo.scripted_case import ScriptedCase
 from reglament.demo.seed_data import enter_figures_of_example_case
@@ -64,19 +63,13 @@ class ExampleCaseDriver(ScriptedCase):
         self.obligations = ObligationActions(self, self.hearing)
 
     async def play_all_actions(self) -> dict[str, Any]:
-        """Perform every action in the example case's script, and return the case's final state as the applicant sees it.
-
-        The policies that the example names are switched on while the script runs.
-        """
+        """Perform every action in the example case's script, and return the case's final state as the applicant sees it."""
         state: dict[str, Any] = {}
         await enter_figures_of_example_case(self.stage.operator, self.stage.published.edition, self.example_case)
         reserved_before = await self._fetch_reserved_budget()
-        async with enable_policies_temporarily(
-            self.stage.operator, self.stage.provider_code, self.example_case.policies
-        ):
-            for act in self.example_case.acts:
-                state = await self.perform_action(act)
-                self.seen(state)
+        for act in self.example_case.acts:
+            state = await self.perform_action(act)
+            self.seen(state)
         if self.example_case.expect.obligations:
             result = {"obligations": await self.obligations.describe_result()}
             state = state | {"script": state.get("script", {}) | result}

@@ -16,7 +16,7 @@ import httpx
 
 from reglament.client.client import Client
 from reglament.demo.login import log_in_demo_user
-from reglament.demo.people import DEMO_OFFICIALS, make_valid_iin_or_bin
+from reglament.demo.people import DEMO_OFFICIALS, find_separate_decider, make_valid_iin_or_bin
 from reglament.demo.seed_data import (
     create_accounts,
     ensure_call_for_applications_is_empty,
@@ -69,6 +69,9 @@ class DemoEnvironment:
         await self.move_demo_clock(day)
         self.accounts |= await create_accounts(self.operator, DEMO_OFFICIALS, list_provider_codes(edition))
         self._numbers |= {person.handle: person.number for person in DEMO_OFFICIALS}
+        if decider := find_separate_decider(edition.procedure):
+            self.accounts |= await create_accounts(self.operator, [decider], list_provider_codes(edition))
+            self._numbers[decider.handle] = decider.number
         if edition.procedure.body:
             self.body = await ensure_commission_or_council_exists(self.operator, self.accounts, edition.procedure, day)
         await ensure_demo_budgets_exist(self.operator, edition, day)

@@ -1,4 +1,4 @@
-"""Log in demo users, even when the `strong-login` policy makes a password insufficient."""
+"""Log in demo users, even if a visitor has given one a second factor."""
 
 import httpx
 

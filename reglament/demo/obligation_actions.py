@@ -69,7 +69,8 @@ class ObligationActions:
             "voluntary": not _get_owed_sum(case.state),
         }
         route = "entitlements/{}/returns" if case.procedure.gives else "contracts/{}/repayments"
-        return await case.send_command("executor", f"/api/commission/v1/{route.format(case.application)}", body)
+        path = f"/api/commission/v1/{route.format(case.application)}"
+        return await case.send_confirmed_command("executor", path, body)
 
     async def describe_result(self) -> dict[str, str | None]:
         """Return the values that `ExpectedObligations` names."""

@@ -3,8 +3,10 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from services.commission.duties import STEP_KINDS_THAT_CHECK_A_CASE
 from shared.identity.number import compute_check_digit
 from shared.identity.roles import Role
+from shared.procedure.format import Procedure
 
 DEMO_PASSWORD = "demonstration-only"  # noqa: S105 - a demo installation prints this password
 EXPERT_USERNAMES = ("expert-1", "expert-2")
@@ -87,3 +89,13 @@ DEMO_APPLICANT = DemoUser("applicant", make_valid_iin_or_bin("90051440021"), "А
 DEMO_OPERATOR = DemoUser("operator", make_valid_iin_or_bin("83112230022"), "Тимур Ахметов", (Role.OPERATOR,))
 DEMO_USERS = {person.handle: person for person in (DEMO_APPLICANT, *DEMO_OFFICIALS, DEMO_OPERATOR)}
 """All fictional users available for login in the demo, keyed by username."""
+
+
+def find_separate_decider(procedure: Procedure) -> DemoUser | None:
+    """Return a colleague who decides, if the usual holder of the deciding role also checks or pays the case."""
+    steps = [step for _, step in procedure.steps.values() if not step.automatic]
+    busy_roles = {Role.EXECUTOR, *(step.role for step in steps if step.kind in (*STEP_KINDS_THAT_CHECK_A_CASE, "pay"))}
+    if procedure.corrections:
+        busy_roles.add(procedure.corrections.role)
+    roles = tuple(step.role for step in steps if step.kind == "determine" and step.role in busy_roles)
+    return DemoUser("decider", make_valid_iin_or_bin("75040830014"), "Қайрат Мұқанов", roles) if roles else None

@@ -12,7 +12,6 @@ from reglament.demo.clock_reservation import ClockReservation
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.people import DEMO_APPLICANT, DemoUser
-from reglament.demo.policies import disable_provider_policies, enable_provider_policies
 from reglament.demo.seed_data import enter_figures_of_example_case
 from reglament.examples.format import ExampleCase
 from shared.procedure.editions import PublishedEdition
@@ -62,9 +61,7 @@ class ExampleCasePlayback:
     """One demo run of an example case.
 
     `done` counts the completed actions. If an action fails, `problem` says why, in the `language` of the user who
-    started the run. `applicant` is the IIN of the person who applies. `policies_on` holds the API paths of the policies
-    that the run has switched on. A stopped run leaves them on for the visitor who takes over, until the next run starts.
-    `pause_factor` stretches the pauses.
+    started the run. `applicant` is the IIN of the person who applies. `pause_factor` stretches the pauses.
     """
 
     published: PublishedEdition
@@ -79,7 +76,6 @@ class ExampleCasePlayback:
     number: str | None = None
     problem: str | None = None
     applicant: str = DEMO_APPLICANT.number
-    policies_on: list[str] = field(default_factory=list)
     pause_factor: float = 1.0
     _wake_up: asyncio.Event = field(default_factory=asyncio.Event)
     _task: asyncio.Task[None] | None = None
@@ -122,25 +118,12 @@ class ExampleCasePlayback:
         try:
             async with operator as client:
                 await reservation.wait_until_ended()
-                await self._play_with_required_policies_on(client)
+                await self._perform_scripted_actions(await self.create_driver(client))
+                if self.state == "playing":
+                    self.state = "ended"
         except Exception as error:
             log_failure("play-failed", error)
             self.state, self.problem = "failed", describe_api_error(error) or get_action_title("failed", self.language)
-
-    async def _play_with_required_policies_on(self, operator: Client) -> None:
-        await disable_provider_policies(operator, self.policies_on)
-        driver = await self.create_driver(operator)
-        self.policies_on = await enable_provider_policies(
-            operator, driver.stage.provider_code, self.example_case.policies
-        )
-        try:
-            await self._perform_scripted_actions(driver)
-        finally:
-            if self.state != "stopped":
-                await disable_provider_policies(operator, self.policies_on)
-                self.policies_on = []
-        if self.state == "playing":
-            self.state = "ended"
 
     async def create_driver(self, operator: Client) -> ExampleCaseDriver:
         """Return a driver that plays the example case with the standard demo applicant.
@@ -199,8 +182,6 @@ class ExampleCasePlaybackRegistry:
         Raises AnotherExampleCaseAlreadyPlaying if another run is in progress.
         """
         self.require_no_example_case_playing()
-        for earlier in self.recent[:1]:
-            play.policies_on, earlier.policies_on = earlier.policies_on, []
         self.recent = [play, *self.recent][:MAX_DEMO_PLAYBACKS_KEPT]
         play.start(operator, self.reservation)
         return play

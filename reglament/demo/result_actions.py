@@ -69,21 +69,21 @@ class ResultActions:
 
     async def record_payment(self, act: ScriptedCaseAction) -> str:
         """Record that the money was paid to the people on the application's list, or else to the applicant."""
-        if pays_by_contract(self.case.procedure):
-            day = self.case.parse_local_time(act.at).date()
-            return await self.case.send_command(
-                "executor", *step_requests.record_contract_payment(self.case.application, day)
-            )
-        if not self.case.procedure.people:
-            await self.case.wait_until_service_has_events("commission", self.case.after)
-            return await self.case.send_command(
-                "executor", f"/api/commission/v1/entitlements/{self.case.application}/payments", {}
-            )
-        return await self.case.send_command(
-            self.case.find_username_for_step_kind("pay"),
-            f"/api/commission/v1/lists/{self.case.application}/payment",
-            {},
+        case = self.case
+        if pays_by_contract(case.procedure):
+            return await self.record_contract_payment(act)
+        if case.procedure.people:
+            path = f"/api/commission/v1/lists/{case.application}/payment"
+            return await case.send_confirmed_command(case.find_username_for_step_kind("pay"), path, {})
+        await case.wait_until_service_has_events("commission", case.after)
+        path = f"/api/commission/v1/entitlements/{case.application}/payments"
+        return await case.send_confirmed_command("executor", path, {})
+
+    async def record_contract_payment(self, act: ScriptedCaseAction) -> str:
+        request = step_requests.record_contract_payment(
+            self.case.application, self.case.parse_local_time(act.at).date()
         )
+        return await self.case.send_confirmed_command("executor", *request)
 
     async def prepare_result(self, act: ScriptedCaseAction) -> str:
         """Prepare the result documents, and sign them if the procedure has no separate signing step."""

@@ -1,17 +1,18 @@
 """The case that is created when an example case is played: its current state, and helpers that send API requests about it."""
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import partial
 from typing import Any
 from uuid import uuid4
 
-from reglament.client.client import PATIENCE, Client
+from reglament.client.client import PATIENCE, PENDING_EVENTS_RETRY_SECONDS, Answered, Client
 from reglament.demo import signing, step_requests
 from reglament.demo.environment import DemoEnvironment, FictionalApplicant
 from reglament.demo.login import log_in_with_certificate
-from reglament.demo.people import DEMO_PASSWORD, DEMO_USERNAME_BY_ROLE
+from reglament.demo.people import DEMO_PASSWORD, DEMO_USERNAME_BY_ROLE, find_separate_decider
 from reglament.demo.typed_answers import build_answers_of_step
 from reglament.examples.format import (
     COMMISSION_MEMBER_USERNAMES,
@@ -170,16 +171,47 @@ class ScriptedCase:
 
         Return the consistency token (`after`), which lets a later read wait for the command's result.
         """
-        done = await (await self.stage.get_client(handle)).command(path, body, **options)
+        client = await self.stage.get_client(handle)
+        done = await self._retry_until_notices_are_delivered(lambda: client.command(path, body, **options))
         return str(done["after"])
+
+    async def send_confirmed_command(self, handle: str, path: str, body: dict[str, Any]) -> str:
+        """Send a command that moves money, and have a second official confirm it."""
+        after = await self.send_command(handle, path, body)
+        second = await self.stage.get_client("executor" if handle == "head" else "head")
+        confirmed = await step_requests.confirm_waiting_requests(second, self.stage.provider_code, self.application)
+        return str(confirmed[-1]["after"]) if confirmed else after
 
     async def send_signed_command(self, handle: str, path: str, body: dict[str, Any]) -> str:
         """Sign and send a command as this demo user, and return the command's consistency token (`after`)."""
         if self.by_certificate or self.is_filed_online:
-            body = await signing.add_signature(
-                await self.stage.get_client(handle), self.stage.get_iin(handle), path, body
+            sign = partial(
+                signing.add_signature, await self.stage.get_client(handle), self.stage.get_iin(handle), path, body
             )
+            body = await self._retry_until_notices_are_delivered(sign)
         return await self.send_command(handle, path, body)
+
+    async def _retry_until_notices_are_delivered[T](self, send: Callable[[], Awaitable[T]]) -> T:
+        """The applicant has a cabinet, whose delivery is recorded a moment after the notice. The rivals have none."""
+        deadline = asyncio.get_running_loop().time() + PATIENCE
+        while True:
+            try:
+                return await send()
+            except Answered as refusal:
+                is_undelivered = refusal.problem.get("code") == "notice-not-delivered-yet"
+                if not is_undelivered or asyncio.get_running_loop().time() > deadline:
+                    raise
+            await self._hand_over_notices_to_rivals()
+            await asyncio.sleep(PENDING_EVENTS_RETRY_SECONDS)
+
+    async def _hand_over_notices_to_rivals(self) -> None:
+        """Record each notice as handed over on the day it was sent, so that no deadline of the script moves."""
+        clerk = await self.stage.get_client("clerk")
+        for rival in [self.application] if self.is_rival else self.rivals.values():
+            for notice in await clerk.get(f"/api/notification/v1/applications/{rival}/deliveries"):
+                if notice["way"] is None:
+                    day = datetime.fromisoformat(notice["sent_at"]).date()
+                    await clerk.command(*step_requests.record_hand_over(rival, notice["id"], day))
 
     async def send_command_signed_by_applicant(self, path: str, body: dict[str, Any]) -> str:
         cabinet = await self.get_applicant_client()
@@ -217,5 +249,7 @@ class ScriptedCase:
 
     def find_username_for_step_kind(self, kind: str) -> str:
         """Return the username of the demo user whose role performs procedure steps of this kind."""
+        if kind == "determine" and (decider := find_separate_decider(self.procedure)):
+            return decider.handle
         steps = self.procedure.steps.values()
         return next(DEMO_USERNAME_BY_ROLE[step.role] for _, step in steps if step.kind == kind and not step.automatic)

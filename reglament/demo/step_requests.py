@@ -158,6 +158,11 @@ def notify_applicant(application: str, channel: str) -> StepRequest:
     return StepRequest(f"/api/notification/v1/applications/{application}/notices", {"channel": channel})
 
 
+def record_hand_over(application: str, notice: str, on: date) -> StepRequest:
+    path = f"/api/notification/v1/applications/{application}/notices/{notice}/hand-over"
+    return StepRequest(path, {"way": "in-person", "on": on.isoformat()})
+
+
 def sign_contract(application: str, party: str | None, digest: str) -> StepRequest:
     return StepRequest(f"{get_contract_path(application)}/signatures", {"party": party, "digest": digest})
 
@@ -171,6 +176,16 @@ def sign_contract_on_paper(application: str, digest: str) -> dict[str, Any]:
 def record_contract_payment(application: str, on: date) -> StepRequest:
     body = {"order": 1, "on": on.isoformat(), "reference": f"PP-{on:%m%d}-{application[:4].upper()}"}
     return StepRequest(f"{get_contract_path(application)}/payments", body)
+
+
+async def confirm_waiting_requests(official: Client, provider: str, application: str | None) -> list[dict[str, Any]]:
+    """Confirm what waits for a second official in this case, and return the responses. None stands for a pay list."""
+    queue = await official.get(f"{COMMISSION_PATH}/payments/{provider}/confirmations")
+    return [
+        await official.command(f"{COMMISSION_PATH}/confirmations/{request['id']}/approval", {})
+        for request in queue["waiting"]
+        if request["application"] == application
+    ]
 
 
 # -- disputes

@@ -8,7 +8,6 @@ from zoneinfo import ZoneInfo
 from pydantic import AfterValidator, Field, JsonValue
 
 from shared.case.obligations.reviews import ReviewState
-from shared.case.policies import Policy
 from shared.procedure.basics import Code, RegulationModel
 from shared.procedure.format import TrilingualName
 from shared.procedure.kinds import STEP_KINDS
@@ -223,14 +222,12 @@ class ExampleCase(RegulationModel):
     """An example case of a procedure: a script of actions, and the expected result, calculated by hand from the legal
     act.
 
-    - `policies`: the provider's policies that are on while the case is played.
     - `figures`: the figures that the operator enters before the case begins, such as a quarter's poverty line.
     - `members`: the size of the commission or council.
     """
 
     title: TrilingualName
     channel: Literal["paper", "portal"]
-    policies: tuple[Policy, ...] = ()
     members: int = Field(len(COMMISSION_MEMBER_USERNAMES), ge=3, le=len(COMMISSION_MEMBER_USERNAMES))
     figures: tuple[EnteredFigure, ...] = ()
     rivals: tuple[Rival, ...] = Field((), max_length=50)

@@ -9,9 +9,7 @@ from reglament.demo.filling.cases import PlannedCase
 from reglament.demo.filling.example_office import ExampleOfficePlan
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import ActionSender, PlannedActionMethod
-from reglament.demo.policies import enable_provider_policies
 from reglament.demo.step_requests import StepRequest
-from shared.case.policies import Policy
 from shared.identity.roles import Role
 
 
@@ -40,10 +38,6 @@ class ExampleOfficeActionSender(ActionSender):
             "dismiss": self.record_complaint_dismissal,
             "satisfy": self.uphold_complaint,
         }
-
-    async def set_up_office(self, cases: int) -> None:
-        await super().set_up_office(cases)
-        await enable_provider_policies(self.logins.operator, self.office.provider, [Policy.HEARING])
 
     async def load_existing_records(self) -> None:
         await super().load_existing_records()

@@ -3,6 +3,7 @@
 from datetime import datetime
 
 from reglament.client.client import Client
+from reglament.demo import step_requests
 
 
 async def hand_over_earlier_notices(clerk: Client, now: datetime) -> None:
@@ -10,5 +11,4 @@ async def hand_over_earlier_notices(clerk: Client, now: datetime) -> None:
     for notice in (await clerk.get("/api/notification/v1/hand-overs"))["items"]:
         sent_at = datetime.fromisoformat(notice["sent_at"])
         if sent_at.date() < now.astimezone(sent_at.tzinfo).date():
-            path = f"/api/notification/v1/applications/{notice['application']}/notices/{notice['id']}/hand-over"
-            await clerk.command(path, {"way": "in-person", "on": sent_at.date().isoformat()})
+            await clerk.command(*step_requests.record_hand_over(notice["application"], notice["id"], sent_at.date()))

@@ -351,10 +351,13 @@ class ActionSender:
         return {"ground": case.scenario.ground, "reasons": case.scenario.reasons[case.resident.language]}
 
     async def send_pay_list(self, action: Action) -> None:
-        """Send the bank a list of all payments that are due. The API refuses the command if none is due."""
+        """Send the bank a list of all payments that are due, once the head has confirmed it. It is refused if none is due."""
         path = f"{COMMISSION_PATH}/payments/{self.office.provider}/pay-lists"
         executor = self.office.find_official_username(Role.EXECUTOR)
-        if number := await self._send(action, executor, path, {}):
+        number = await self._send(action, executor, path, {})
+        head = await self.logins.get_official_client(self.office.find_official_username(Role.HEAD))
+        await step_requests.confirm_waiting_requests(head, self.office.provider, None)
+        if number:
             await (await self.logins.get_official_client(executor)).file(f"{path}/{number}")
 
     # -- notification

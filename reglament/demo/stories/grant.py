@@ -9,7 +9,6 @@ from pathlib import Path
 from pydantic import BaseModel
 
 from reglament.client.client import Client
-from reglament.demo import step_requests
 from reglament.demo.driver import ActionMethod, ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.filling.sender import ensure_commission_exists, enter_office_details
@@ -87,13 +86,9 @@ class GrantStoryDriver(ExampleCaseDriver):
             "name-experts": self.expertise.name_experts,
             "give-opinions": self.expertise.give_opinions,
             "conclude": self.expertise.file_conclusion,
-            "pay-contract": self.record_contract_payment,
+            "pay-contract": self.results.record_contract_payment,
         }
         return own.get(kind) or super().get_action_method(kind)
-
-    async def record_contract_payment(self, act: ScriptedCaseAction) -> str:
-        request = step_requests.record_contract_payment(self.application, self.parse_local_time(act.at).date())
-        return await self.send_command("executor", *request)
 
 
 async def prepare_grant_story(

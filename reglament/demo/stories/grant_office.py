@@ -125,9 +125,7 @@ class GrantOfficeSender:
             "notify": lambda p: self._send("executor", *step_requests.notify_applicant(self._get_id(p), "paper")),
             "offer-contract": self.sign_contract_as_officials,
             "accept-contract": self.sign_contract_as_applicant,
-            "pay": lambda p: self._send(
-                "executor", *step_requests.record_contract_payment(self._get_id(p), self._get_day(p, "pay"))
-            ),
+            "pay": self.pay_grant,
         }
 
     # -- one project
@@ -200,6 +198,11 @@ class GrantOfficeSender:
     async def sign_contract_as_applicant(self, project: GrantProject) -> None:
         form = step_requests.sign_contract_on_paper(self._get_id(project), await self._fetch_contract_digest(project))
         await self._send("clerk", **form)
+
+    async def pay_grant(self, project: GrantProject) -> None:
+        application, day = self._get_id(project), self._get_day(project, "pay")
+        await self._send("executor", *step_requests.record_contract_payment(application, day))
+        await step_requests.confirm_waiting_requests(await self._get_client("head"), self.staff.provider, application)
 
     # -- one sitting
 

@@ -1,6 +1,6 @@
 """Plays each procedure's hand-calculated example cases through the API and compares the results.
 
-The cases assume an installation in which no other test has changed the figures, budgets or policies.
+The cases assume an installation in which no other test has changed the figures or budgets.
 """
 
 import re
@@ -246,8 +246,6 @@ async def test_case_matches_its_example_case(
 
     check_correspondence(correspondence, (code, name))
     assert not problems, "\n".join(dict.fromkeys(problem[:400] for problem in problems))
-    policies = await installation.operator.get("/api/intake/v1/policies")
-    assert not [policy["name"] for policy in policies if policy["provider"] == stage.provider_code and policy["on"]]
     if is_embedded and (code, name) in (*PAPERS_SAMPLE, *(BASIC_CASES if exhaustive else ())):
         await check_documents(installation, driver, name)
 

@@ -1,6 +1,5 @@
 title: {kk: "Бес жобаның рейтингі: ақша екеуіне жетеді", ru: "Рейтинг пяти проектов: денег хватает на два", en: "A ranking of five projects: the money lasts for two"}
 channel: paper
-policies: [hearing]
 members: 3
 rivals:
   - {name: Сүт цехы, amount: 1297500, points: [18, 17, 16]}

@@ -1,6 +1,5 @@
 title: {kk: "Порталда: балл жетпеді", ru: "Через портал: не хватило баллов", en: "On the portal: too few points"}
 channel: portal
-policies: [hearing]
 members: 3
 acts:
   - {do: register, at: "2026-03-02 10:00", amount: 600000}

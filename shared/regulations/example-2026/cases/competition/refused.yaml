@@ -1,6 +1,5 @@
 title: {kk: "Балл жетпеді: хаттама тыңдауды күтеді", ru: "Не хватило баллов: протокол ждёт заслушивания", en: "Too few points: the protocol waits for the hearing"}
 channel: paper
-policies: [hearing]
 members: 3
 acts:
   - {do: register, at: "2026-03-02 10:00", amount: 600000}

@@ -1,6 +1,5 @@
 title: {kk: "Шағым қанағаттандырылды: көмек наурыздан бастап төленеді", ru: "Жалоба удовлетворена: помощь выплачивают с марта", en: "A complaint succeeds: help is paid from March"}
 channel: paper
-policies: [hearing]
 members: 3
 acts:
   - {do: register, at: "2026-03-02 10:00"}

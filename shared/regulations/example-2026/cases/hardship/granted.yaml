@@ -1,6 +1,5 @@
 title: {kk: "Қарсылық сендірді: көмек берілді", ru: "Возражение убедило: помощь оказана", en: "An objection convinces: help is granted"}
 channel: paper
-policies: [hearing]
 members: 3
 acts:
   - {do: register, at: "2026-03-02 10:00"}

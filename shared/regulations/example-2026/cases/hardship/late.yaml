@@ -1,6 +1,5 @@
 title: {kk: "Басқа негіз: жаңа тыңдау, мерзім өтті", ru: "Другое основание: новое заслушивание, срок пропущен", en: "Another ground: a new hearing, and a missed deadline"}
 channel: paper
-policies: [hearing]
 members: 3
 acts:
   - {do: register, at: "2026-03-02 10:00"}

@@ -1,6 +1,5 @@
 title: {kk: "Шағымнан кейін бұрынғыдан аз беруге болмайды", ru: "После жалобы нельзя дать меньше прежнего", en: "After a complaint, less than before cannot be given"}
 channel: paper
-policies: [hearing]
 members: 3
 acts:
   - {do: register, at: "2026-03-02 10:00"}

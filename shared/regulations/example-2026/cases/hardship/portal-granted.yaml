@@ -1,6 +1,5 @@
 title: {kk: "Порталдан жіберілген қарсылық сендірді", ru: "Возражение через портал убедило", en: "An objection on the portal convinces"}
 channel: portal
-policies: [hearing]
 members: 3
 acts:
   - {do: register, at: "2026-03-02 10:00"}

@@ -1,6 +1,5 @@
 title: {kk: "Тыңдаудан кейін бас тарту", ru: "Отказ после заслушивания", en: "Refused after a hearing"}
 channel: paper
-policies: [hearing]
 members: 3
 acts:
   - {do: register, at: "2026-03-02 10:00"}

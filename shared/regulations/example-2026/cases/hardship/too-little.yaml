@@ -1,6 +1,5 @@
 title: {kk: "Аз берілген: шағымнан кейін айырмасы төленеді", ru: "Дали слишком мало: после жалобы доплачивают разницу", en: "Too little was given: after a complaint the difference is paid"}
 channel: paper
-policies: [hearing]
 members: 3
 acts:
   - {do: register, at: "2026-03-02 10:00"}

@@ -1,6 +1,5 @@
 title: {kk: "Өтініш беруші тыңдаудан бас тартты", ru: "Заявитель отказался от заслушивания", en: "The applicant waives the hearing"}
 channel: paper
-policies: [hearing]
 members: 3
 acts:
   - {do: register, at: "2026-03-02 10:00"}

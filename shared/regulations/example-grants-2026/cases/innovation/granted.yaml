@@ -1,6 +1,5 @@
 title: {kk: "Сараптама, балл, шарт және төлем", ru: "Экспертиза, баллы, договор и выплата", en: "Expertise, points, a contract and its payment"}
 channel: paper
-policies: [hearing]
 members: 3
 rivals:
   - name: Жүн өңдеу желісі

@@ -3,7 +3,6 @@ title:
   ru: Заявление с лучшими баллами исключено из конкурса
   en: The application with the best points is excluded
 channel: paper
-policies: [hearing]
 members: 3
 rivals:
   - name: Жүн өңдеу желісі

@@ -18,8 +18,10 @@ acts:
     at: "2026-01-14 15:00"
     outcome: positive
     answers: {conditional: false, household: [{income: "222360.01"}, {income: "0"}]}
-  - {do: determine, at: "2026-01-15 12:00", outcome: refused, ground: above-poverty-line}
-  - {do: notify, at: "2026-01-15 15:00"}
+  - {do: intend-refusal, at: "2026-01-15 12:00"}
+  # The refusal waits for 3 working days from Thursday 15: 16, 19, Tuesday 20
+  - {do: determine, at: "2026-01-20 12:00", outcome: refused, ground: above-poverty-line}
+  - {do: notify, at: "2026-01-20 15:00"}
 expect:
   outcome: refused
   actions:
@@ -29,6 +31,6 @@ expect:
     # 3 from Tuesday 13: 14, 15, 16
     - {code: income, started_at: "2026-01-13 12:00", due_at: "2026-01-16 18:30", completed_at: "2026-01-14 15:00"}
     # 15 from Monday 12: 13-16 (4), 19-23 (9), 26-30 (14), 2 February
-    - {code: decision, started_at: "2026-01-12 10:00", due_at: "2026-02-02 18:30", completed_at: "2026-01-15 12:00"}
-    # 3 from Thursday 15: 16, 19, 20
-    - {code: notice, started_at: "2026-01-15 12:00", due_at: "2026-01-20 18:30", completed_at: "2026-01-15 15:00"}
+    - {code: decision, started_at: "2026-01-12 10:00", due_at: "2026-02-02 18:30", completed_at: "2026-01-20 12:00"}
+    # 3 from Tuesday 20: 21, 22, 23
+    - {code: notice, started_at: "2026-01-20 12:00", due_at: "2026-01-23 18:30", completed_at: "2026-01-20 15:00"}

@@ -4,6 +4,8 @@ acts:
   - {do: register, receipt: "2025-04-07 10:00", at: "2025-04-07 10:10"}
   - {do: check, at: "2025-04-08 10:00", outcome: admitted}
   - {do: report, at: "2025-04-10 10:00", outcome: negative}
+  - {do: intend-refusal, at: "2025-04-10 11:00"}
+  - {do: waive-hearing, at: "2025-04-10 15:00"}
   - {do: determine, at: "2025-04-11 10:00", outcome: refused, ground: too-close}
   - {do: notify, at: "2025-04-11 15:00"}
 expect:

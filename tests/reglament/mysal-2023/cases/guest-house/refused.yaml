@@ -6,6 +6,8 @@ acts:
   - {do: check, at: "2024-03-05 11:00", outcome: admitted}
   - {do: report, step: sanitary, at: "2024-03-11 17:00", outcome: positive}
   - {do: report, step: fire-safety, at: "2024-03-13 10:00", outcome: negative}
+  - {do: intend-refusal, at: "2024-03-13 11:00"}
+  - {do: waive-hearing, at: "2024-03-14 10:00"}
   - {do: determine, at: "2024-03-14 15:00", outcome: refused, ground: unsafe}
   - {do: notify, at: "2024-03-15 10:00"}
 expect:

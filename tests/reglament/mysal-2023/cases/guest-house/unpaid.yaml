@@ -7,6 +7,8 @@ acts:
   - {do: report, step: sanitary, at: "2024-03-11 17:00", outcome: positive}
   - {do: report, step: fire-safety, at: "2024-03-13 10:00", outcome: positive}
   - {do: bring, at: "2024-03-29 09:30", outcome: missed}
+  - {do: intend-refusal, at: "2024-03-29 11:00"}
+  - {do: waive-hearing, at: "2024-04-01 10:00"}
   - {do: determine, at: "2024-04-01 15:00", outcome: refused, ground: unpaid}
   - {do: notify, at: "2024-04-02 10:00"}
 expect:

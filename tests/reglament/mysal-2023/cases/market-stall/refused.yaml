@@ -5,6 +5,8 @@ acts:
   - {do: register, receipt: "2024-03-04 10:00", at: "2024-03-04 10:10"}
   - {do: check, at: "2024-03-05 11:00", outcome: admitted}
   - {do: bring, at: "2024-03-12 09:30", outcome: missed}
+  - {do: intend-refusal, at: "2024-03-12 11:00"}
+  - {do: waive-hearing, at: "2024-03-13 10:00"}
   - {do: determine, at: "2024-03-13 15:00", outcome: refused, ground: unpaid}
   - {do: notify, at: "2024-03-14 10:00"}
 expect:
