@@ -1,9 +1,9 @@
-"""Enforces separation of duties between officials (the policy `separate-duties`).
+"""Enforces separation of duties between officials.
 
 An official who checked a case may not decide it. An official who decided a case may not pay it.
 
-Each function first looks for a conflict in the events that are already loaded. It reads the policy only if it finds
-one, so an ordinary case costs no query.
+Each function first looks for a conflict in the events that are already loaded. It looks for an exemption only if it
+finds one, so an ordinary case costs no query.
 """
 
 from collections.abc import Collection, Mapping
@@ -14,7 +14,6 @@ from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.people.assignees import get_assigned_experts
 from shared.case.people.officials import load_iins_of_officials
-from shared.case.policies import Policy, load_policies
 from shared.case.refusals import CheckerMayNotDecide, DeciderMayNotPay
 from shared.contracts.commission import ApplicationDecided, ApplicationScheduled, ProtocolApproved, ProtocolSigned
 from shared.contracts.expertise import ExpertiseCorrected, ReportCorrected
@@ -39,6 +38,8 @@ EVENT_TYPES_THAT_CHECK_A_CASE = (
 )
 """The event types whose author counts as having checked the case, although they complete no procedure step."""
 STEP_KINDS_THAT_DECIDE_A_CASE = ("determine", "approve-protocol")
+IS_EARLIER_CASE_SQL = """select exists(select from events where subject = $1 and type = 'ApplicationRegistered'
+  and at < (select until from earlier_cases where provider = $2))"""
 HAS_ACCOUNT_VOTED_ON_CASE_SQL = (
     "select exists(select from events where stream = 'sitting:' || $1"
     " and type in ('sitting.voted', 'sitting.vote-recorded', 'sitting.vote-corrected',"
@@ -65,17 +66,17 @@ async def find_accounts_barred_from_deciding(
     if numbers:
         known = await load_iins_of_officials(work, {*filter(None, authors), *get_assigned_experts(case)})
         checkers |= {member for member, number in numbers.items() if number in known.values()}
-    return checkers if checkers and await is_separate_duties_policy_on(work, case.registered.provider) else set()
+    return checkers if checkers and not await predates_separate_duties(work, case) else set()
 
 
 async def require_not_barred_from_deciding_case(work: UnitOfWork, case: Case, account: UUID) -> None:
-    """Raise CheckerMayNotDecide if this account registered or checked the case and the policy `separate-duties` is on."""
+    """Raise CheckerMayNotDecide if this account registered or checked the case."""
     if await find_accounts_barred_from_deciding(work, case, [account]):
         raise CheckerMayNotDecide
 
 
 async def require_not_barred_from_paying_case(work: UnitOfWork, case: Case, account: UUID) -> None:
-    """Raise DeciderMayNotPay if this account helped to decide the case and the policy `separate-duties` is on.
+    """Raise DeciderMayNotPay if this account helped to decide the case.
 
     Call it before recording a payment, or changing the bank account to which the case's money goes.
     """
@@ -84,13 +85,15 @@ async def require_not_barred_from_paying_case(work: UnitOfWork, case: Case, acco
 
 
 async def is_account_barred_from_paying_case(work: UnitOfWork, case: Case, account: UUID) -> bool:
-    return await _has_account_helped_decide_case(work, case, account) and await is_separate_duties_policy_on(
-        work, case.registered.provider
-    )
+    return await _has_account_helped_decide_case(work, case, account) and not await predates_separate_duties(work, case)
 
 
-async def is_separate_duties_policy_on(work: UnitOfWork, provider: str) -> bool:
-    return (await load_policies(work)).is_on(Policy.SEPARATE_DUTIES, provider)
+async def predates_separate_duties(work: UnitOfWork, case: Case) -> bool:
+    """Return whether the case was registered under an earlier release that let one official do all its steps.
+
+    A small office could not finish such a case otherwise. Its money still waits for a second official.
+    """
+    return bool(await work.store.pool.fetchval(IS_EARLIER_CASE_SQL, case.subject, case.registered.provider))
 
 
 async def _has_account_helped_decide_case(work: UnitOfWork, case: Case, account: UUID) -> bool:

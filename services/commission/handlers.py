@@ -11,7 +11,6 @@ from services.commission.body.members_without_account import (
     require_not_already_appointed_by_name,
 )
 from services.commission.body.refusals import UnknownPerson
-from services.commission.duties import is_separate_duties_policy_on
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.protocol.paper import require_paper_signatures_allowed
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_iins_of_officials, load_official_name
@@ -41,7 +40,7 @@ async def appoint_to_deciding_body(
     """
     body = await load_deciding_body(work, body_id)
     acting.require_current_version(body)
-    await _require_no_self_appointment(work, acting, body, command.account)
+    await _require_no_self_appointment(work, acting, command.account)
     await work.load_person_keys([command.account])
     if not work.key_ring.has_key(command.account):  # every account has an encryption key
         raise UnknownPerson
@@ -83,14 +82,10 @@ async def appoint_member_without_account(
     return str(member)
 
 
-async def _require_no_self_appointment(
-    work: UnitOfWork, acting: ActorContext, body: DecidingBody, account: UUID
-) -> None:
-    """Raise SelfGrantForbidden if the caller appoints themselves while the policy `separate-duties` is on."""
-    if await is_separate_duties_policy_on(work, body.provider):
-        numbers = (await load_iins_of_officials(work, [account])).values()
-        if account == acting.account or any(map(acting.identity.has_iin, numbers)):
-            raise SelfGrantForbidden().attach_to_field("/account")
+async def _require_no_self_appointment(work: UnitOfWork, acting: ActorContext, account: UUID) -> None:
+    numbers = (await load_iins_of_officials(work, [account])).values()
+    if account == acting.account or any(map(acting.identity.has_iin, numbers)):
+        raise SelfGrantForbidden().attach_to_field("/account")
 
 
 async def _invite_new_member_to_sitting(work: UnitOfWork, body: DecidingBody, sitting_id: UUID, account: UUID) -> None:

@@ -7,17 +7,14 @@ from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_request
-from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.updates import make_change_that_may_cause_debt
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.benefits.stop.confirmables import RESUMPTION
-from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
-from services.commission.benefits.stop.rulings import carry_out_or_queue_ruling, was_ruling_handled
+from services.commission.benefits.stop.rulings import queue_ruling, was_ruling_handled
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.payments.contract.commands import RestoreContract
 from services.commission.payments.contract.confirmables import RESTORATION
 from services.commission.payments.contract.four_eyes import build_contract_request
-from services.commission.payments.contract.handlers import restore_contract
 from services.commission.payments.contract.money import find_contract_money, save_contract_money
 from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
@@ -75,7 +72,7 @@ async def _stop_benefit_from_its_beginning(work: UnitOfWork, case: Case, ground:
 
 
 async def when_revocation_is_quashed_then_restore_grant(work: UnitOfWork, row: EventRow) -> None:
-    """Restore the grant. That waits among the confirmations under the policy `four-eyes`, or if its money has gone."""
+    """Ask a second official to restore the grant."""
     decided = ComplaintDecided.model_validate_json(row.data)
     if (decided.about, decided.outcome) != ("revocation", "cancelled"):
         return
@@ -100,30 +97,20 @@ async def _restore_benefit(work: UnitOfWork, case: Case, complaint: str, by: UUI
     if not stopped:
         return
     newest_case, newest = stopped[-1]
-
-    async def resume(within: UnitOfWork) -> str:
-        await resume_stopped_benefit(within, *await load_entitlement_with_case(within, newest.key), command, by)
-        return case.subject
-
     request = build_entitlement_request(work, RESUMPTION, by, newest_case, newest, command)
-    await carry_out_or_queue_ruling(work, resume, [request], cause)
+    await queue_ruling(work, [request], cause)
 
 
 async def _restore_contracts(work: UnitOfWork, case: Case, by: UUID, cause: UUID) -> None:
-    """Restore all contracts of the application or none, because they need money from the same budgets."""
+    """Queue the restoration of every revoked contract of the application."""
     revoked = [
         one
         for one in await load_case_with_predecessors(work, case)
         if (money := await find_contract_money(work, one)) and money.contract.is_revoked
     ]
 
-    async def restore(within: UnitOfWork) -> str:
-        for one in revoked:
-            await restore_contract(within, one.application, by)
-        return case.subject
-
-    if requests := [await build_contract_request(work, RESTORATION, by, one, RestoreContract()) for one in revoked]:
-        await carry_out_or_queue_ruling(work, restore, requests, cause)
+    requests = [await build_contract_request(work, RESTORATION, by, one, RestoreContract()) for one in revoked]
+    await queue_ruling(work, requests, cause)
 
 
 def _get_ground(case: Case) -> str:

@@ -41,7 +41,7 @@ async def _take_over_benefit(work: UnitOfWork, case: Case, takeover: Takeover, g
         year = gives.first.year
         by_payment_year = True
     else:
-        by_payment_year = bool(await list_later_budget_years(work, case, rules, gives, year))
+        by_payment_year = bool(list_later_budget_years(rules, gives, year))
     budget_id = get_yearly_budget_stream_id(case, year)
     entitlement = Entitlement(case.application, gives, decided_at, budget_id, by_payment_year=by_payment_year)
     if paid_at := find_time_of_old_payment(case):

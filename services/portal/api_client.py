@@ -285,7 +285,6 @@ class ApiClient(TypedRoutes):
         all_headers = {
             "Accept-Language": self.language,
             "User-Agent": self.browser,
-            "Reglament-Policy": "delivery",
             **headers,
         }
         all_headers |= {name.decode(): value.decode() for name, value in build_source_address_headers()}

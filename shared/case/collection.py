@@ -7,6 +7,7 @@ from typing import Literal, NamedTuple
 from uuid import UUID
 
 from shared.case.case import Case
+from shared.case.delivery.guard import is_delivery_required
 from shared.case.delivery.record import find_delivery
 from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.disputes.grievances import list_uncontested_decisions
@@ -29,14 +30,14 @@ class DebtHold(NamedTuple):
     sum: Decimal = WHOLE_DEBT
 
 
-def find_debt_hold(chain: Sequence[Case], now: datetime, *, counts_from_delivery: bool) -> DebtHold | None:
+def find_debt_hold(chain: Sequence[Case], now: datetime) -> DebtHold | None:
     """`chain` has the cases of one application, because a successor's decision can cause a debt in an earlier case.
 
-    Without the policy `delivery`, only a complaint holds a debt.
+    Before the law asked for a delivery, only a complaint holds a debt.
     """
     if any(map(is_overpayment_debt_disputed, chain)):
         return DebtHold("complaint")
-    if not counts_from_delivery:
+    if not is_delivery_required(chain[-1], now):
         return None
     if any(map(_has_untold_claim, chain)):
         return DebtHold("undelivered")

@@ -87,7 +87,7 @@ def _iter_refusals_after_hearing(case: Case) -> Iterator[LostRight]:
 def _iter_rights_lost_after_decision(case: Case) -> Iterator[LostRight]:
     """Yield the hearings that a revocation or a reduction ended, and the open complaints that were marked as late."""
     late = [one.registered for one in list_complaints(case) if one.is_open and one.registered.late]
-    for grievance in list_contestable_decisions(case, from_delivery=True):
+    for grievance in list_contestable_decisions(case):
         decision = case.events.get(grievance.contested) if grievance.contested else None
         if decision and (announcement := getattr(decision.body, "announcement", None)):
             before = _rewind(case, decision)

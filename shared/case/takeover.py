@@ -42,7 +42,7 @@ class ImportResponse(BaseModel):
     file: str
     confirmed_at: AwareDatetime
     by: str | None = Field(description="The head who confirmed it")
-    second_official: str | None = Field(description="Who approved or rejected it under the policy `four-eyes`")
+    second_official: str | None = Field(description="Who approved or rejected it")
     rows: int = Field(description="The new rows. Those that were imported earlier do not count")
     done: int
     skipped: int = Field(description="The rows that something had come to contradict since the confirmation")

@@ -99,7 +99,7 @@ class MinutesSignersRule(RuleWithLegalSource):
 
 
 class MinimumBodySizeRule(RuleWithLegalSource):
-    """The fewest voting members that a commission or council may have under the policy `separate-duties`."""
+    """The fewest voting members that a commission or council may have."""
 
     members: int = Field(ge=1)
 

@@ -93,11 +93,12 @@ class GeneralLaw(RegulationModel):
 
     hearing: dict[date, HearingRule]
     complaint: dict[date, ComplaintRule]
+    delivery: dict[date, GeneralRule]
     carry_out: dict[date, CarryOutRule]
     revocation: dict[date, RevocationRule]
     grounds: dict[date, tuple[GeneralGroundForRefusal, ...]]
 
-    @field_validator("hearing", "complaint", "carry_out", "revocation", mode="before")
+    @field_validator("hearing", "complaint", "delivery", "carry_out", "revocation", mode="before")
     @classmethod
     def inherit_values_from_earlier_version(cls, changes: Mapping[date, dict[str, Any]]) -> dict[date, dict[str, Any]]:
         rules, rule = {}, dict[str, Any]()
@@ -122,6 +123,10 @@ def find_hearing_time_limits(day: date) -> HearingRule | None:
 
 def find_complaint_time_limits(day: date) -> ComplaintRule | None:
     return _find_rule_in_force(_load_general_law().complaint, day)
+
+
+def find_delivery_rule(day: date) -> GeneralRule | None:
+    return _find_rule_in_force(_load_general_law().delivery, day)
 
 
 def find_time_limit_to_carry_out_decision(day: date) -> CarryOutRule | None:

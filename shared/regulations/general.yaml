@@ -12,6 +12,8 @@ complaint:
     longer_by: {working_days: 10}
     paragraph: "Code 91, 92; Law 25"
   2025-12-29: {within_if_untold: {months: 6}, assumed: true}    # the same amendment
+delivery:    # a notice's time limit runs from its delivery, and a debt is not withheld before it
+  2021-07-01: {paragraph: "Code 66(2)", assumed: true}
 carry_out:
   2021-07-01: {term: {working_days: 5}, paragraph: "Code 86(3)", assumed: true}
 revocation:    # the head cancels a grant that was obtained with knowingly false documents, after a hearing; what was paid is owed

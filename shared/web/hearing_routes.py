@@ -17,7 +17,7 @@ from shared.case.disputes.hearing import MAX_OBJECTIONS_TO_REFUSAL, list_refusal
 from shared.case.disputes.hearing_guard import (
     build_intended_refusal_event,
     build_notice_delivered_event,
-    load_policies_and_check_if_hearing_required,
+    is_hearing_required,
     require_any_open_hearing,
 )
 from shared.case.disputes.hearing_refusals import HearingNotRequired
@@ -118,7 +118,7 @@ async def announce_refusal_in_step(
     `departing` holds the head's reasons for a ground that the calculation rules out.
     """
     require_no_annulment_request(case)
-    if not await load_policies_and_check_if_hearing_required(work, case, work.now):
+    if not is_hearing_required(case, work.now):
         raise HearingNotRequired
     forbid_refusal_if_granted_before_complaint(case)
     require_applicable_refusal_ground(case, command.ground, work.now)

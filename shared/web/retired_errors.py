@@ -2,6 +2,7 @@
 
 RETIRED_CODES = {
     "contract-payment-was-repaid": "A repaid payment could not be returned or reversed. The repayment is now refunded.",
+    "departure-cannot-be-confirmed": "A list or a contract could not depart. It now waits for a second official.",
     "given-back-already": "A benefit could not be resumed after a repayment. That money is now refunded.",
     "no-payment-left": "A recalculation could not take away every payment. The schedule may now be empty.",
     "payment-already-repaid": "A repaid payment could not be recorded as returned. That money is now refunded.",

@@ -25,7 +25,6 @@ from shared.web.metrics import router as metrics
 from shared.web.openapi import customize_openapi
 from shared.web.refusal_log import DeniedAccessLogQuota
 from shared.web.request_context import RequestContextMiddleware
-from shared.web.requested_policy import RequestedPolicyMiddleware
 from shared.web.response_defaults import ResponseDefaultsMiddleware
 from shared.web.route_index import RouteIndex
 
@@ -69,7 +68,6 @@ def create_app(title: str, version: str, prefix: str, public_key: Ed25519PublicK
     customize_openapi(app)
     add_exception_handlers(app)
     app.add_middleware(BodyLimitMiddleware, api=app)
-    app.add_middleware(RequestedPolicyMiddleware)
     app.add_middleware(ResponseDefaultsMiddleware)
     app.add_middleware(OfficialClockHeaderMiddleware)
     app.add_middleware(SourceAddressMiddleware, key=derive_portal_signing_key(secret).encode())

@@ -174,9 +174,9 @@ def test_time_to_complain_about_a_stop_runs_from_its_delivery():
     assert (
         "11 марта 2026" in build_stop_letter(story.case, notice.message, None, specimen=False).values["given"][-1]["ru"]
     )
-    assert list_contestable_decisions(story.case, from_delivery=True)[0].complain_by is None
+    assert list_contestable_decisions(story.case)[0].complain_by is None
     record(story, stopped, "post 18")
-    assert list_contestable_decisions(story.case, from_delivery=True)[0].complain_by == local_time("2026-06-18 18:30")
+    assert list_contestable_decisions(story.case)[0].complain_by == local_time("2026-06-18 18:30")
     assert list_contestable_decisions(story.case)[0].complain_by == local_time("2026-06-11 18:30")
 
 

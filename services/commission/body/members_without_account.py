@@ -10,7 +10,6 @@ from uuid import UUID, uuid4
 from services.commission.body.commands import AppointMemberWithoutAccount
 from services.commission.body.domain import DecidingBody
 from services.commission.body.refusals import MemberHasAccount, MemberNumberRequired, MemberSeatedByName
-from services.commission.duties import is_separate_duties_policy_on
 from shared.case.people.officials import load_iins_of_officials
 from shared.case.policies import SelfGrantForbidden
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
@@ -27,11 +26,10 @@ async def appoint_commission_member_without_account(
 
     Raises MemberNumberRequired, SelfGrantForbidden or MemberHasAccount.
     """
-    if await is_separate_duties_policy_on(work, body.provider):
-        if command.iin is None:
-            raise MemberNumberRequired
-        if acting.identity.has_iin(command.iin):
-            raise SelfGrantForbidden().attach_to_field("/iin")
+    if command.iin is None:
+        raise MemberNumberRequired
+    if acting.identity.has_iin(command.iin):
+        raise SelfGrantForbidden().attach_to_field("/iin")
     accounts = _get_accounts_with_seat_on_or_after(body, command.since) - set(body.without_account)
     numbers = await load_iins_of_officials(work, accounts)
     if _find_member_by_iin_or_name(body, accounts, numbers, command.name, command.iin):
@@ -40,7 +38,7 @@ async def appoint_commission_member_without_account(
     member = _find_member_by_iin_or_name(body, body.without_account, numbers, command.name, command.iin) or uuid4()
     office = derive_provider_encryption_key_id(body.provider)
     await work.load_person_keys([office])
-    number = Personal(person=office, text=command.iin) if command.iin else None
+    number = Personal(person=office, text=command.iin)
     body.appoint_without_account(
         member, command.seat, command.since, Personal(person=office, text=command.name), number
     )

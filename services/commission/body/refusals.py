@@ -43,7 +43,7 @@ class UnknownPerson(NotFound):
 
 
 class BodyTooSmall(Refused):
-    """The commission or council has fewer voting members than the policy `separate-duties` requires."""
+    """The commission or council has fewer voting members than its act requires."""
 
     status = 422
     param_names = ("members", "minimum")
@@ -62,7 +62,7 @@ class MemberSeatedByName(Refused):
 
 
 class MemberNumberRequired(Refused):
-    """The policy `separate-duties` needs the IIN of a member without an account, to recognise them as an official."""
+    """A member without an account needs an IIN, so that Reglament can recognise them as an official."""
 
     status = 422
     field = "/iin"

@@ -34,7 +34,7 @@ class DecidingBodyResponse(BaseModel):
     provider_title: TrilingualName | None
     seats: list[MembershipPeriodResponse]
     today: DecidingBodyMembership
-    minimum_members: int = Field(description="How many members it needs to convene, under the provider's policies")
+    minimum_members: int = Field(description="How many members it needs to convene")
     version: int
 
 

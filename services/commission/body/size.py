@@ -1,32 +1,24 @@
-"""The minimum size of a commission or council, which applies under the policy `separate-duties`."""
+"""The minimum size of a commission or council."""
 
 from collections.abc import Iterable
 from datetime import date
 
 from services.commission.body.domain import DecidingBody, DecidingBodyMembership
 from services.commission.body.refusals import BodyTooSmall
-from services.commission.duties import is_separate_duties_policy_on
 from shared.case.loading import load_regulation_edition_contents
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.format import Procedure
 
 
-async def require_minimum_member_count(
-    work: UnitOfWork, provider: str, composition: DecidingBodyMembership, procedures: Iterable[Procedure]
-) -> None:
-    """Raise BodyTooSmall if a commission has fewer members than one of these procedures requires.
-
-    The minimum applies only under the policy `separate-duties`.
-    """
+def require_minimum_member_count(composition: DecidingBodyMembership, procedures: Iterable[Procedure]) -> None:
+    """Raise BodyTooSmall if a commission has fewer members than one of these procedures requires."""
     for rule in (procedure.deciding_body.minimum_size_rule for procedure in procedures):
-        if len(composition.members) < rule.members and await is_separate_duties_policy_on(work, provider):
+        if len(composition.members) < rule.members:
             raise BodyTooSmall(members=len(composition.members), minimum=rule.members, paragraph=rule.paragraph)
 
 
 async def load_minimum_member_count(work: UnitOfWork, body: DecidingBody) -> int:
     """Return how many members the body needs to hear new cases of all its procedures."""
-    if not await is_separate_duties_policy_on(work, body.provider):
-        return 1
     latest = {e.code: e.procedure for e in await load_regulation_edition_contents(work.store, work.now)}
     return max(
         (p.deciding_body.minimum_size_rule.members for p in latest.values() if _is_decided_by(p, body)), default=1
@@ -58,4 +50,4 @@ async def require_enough_members_after_removal(
     ]
     for day, earlier in before.items():
         satisfied = [p for p in procedures if len(earlier.members) >= p.deciding_body.minimum_size_rule.members]
-        await require_minimum_member_count(work, body.provider, body.get_membership_on_day(day), satisfied)
+        require_minimum_member_count(body.get_membership_on_day(day), satisfied)

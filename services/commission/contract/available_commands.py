@@ -4,7 +4,6 @@ from collections.abc import AsyncIterator, Mapping
 from typing import Any
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.benefits.confirmation.handlers import is_confirmation_required
 from services.commission.contract import api, handlers
 from services.commission.contract.domain import GrantContract
 from services.commission.contract.refusals import SignatoryNotNamed
@@ -67,19 +66,17 @@ async def offer_to_enter_missing_contract_details(
         schema={"requisites": schema},
         example={"requisites": {own[0]: {"account": "–"}}},
         step_kind="sign-contract" if is_due else None,
-        summary_values=await _describe_wait_for_confirmation(work, case, caller, schema["properties"], language),
+        summary_values=_describe_wait_for_confirmation(work, case, caller, schema["properties"], language),
     )
     return [command]
 
 
-async def _describe_wait_for_confirmation(
+def _describe_wait_for_confirmation(
     work: UnitOfWork, case: Case, caller: Caller, parties: Mapping[str, Any], language: Language
 ) -> dict[str, str]:
     """Say that an account entered by an official will wait. The other parties' details take effect at once."""
     asked = parties.get(APPLICANT_PARTY_CODE, {}).get("properties", {})
     if "account" not in asked or can_act_for_applicant(case, caller, work.now):
-        return {}
-    if not await is_confirmation_required(work, case.registered.provider):
         return {}
     line = "takes_effect" if len(parties) == 1 else "account_takes_effect"
     return {line: get_choice_titles(["once-confirmed"], language)["once-confirmed"]}

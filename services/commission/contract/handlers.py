@@ -6,7 +6,11 @@ from datetime import datetime
 from uuid import UUID, uuid4
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.benefits.confirmation.handlers import run_or_queue
+from services.commission.benefits.confirmation.handlers import (
+    close_duplicate_confirmation_requests,
+    queue_for_confirmation,
+)
+from services.commission.benefits.confirmation.unconfirmed_grants import require_grant_confirmed
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.contract.access import SIGN_CONTRACT_STEP, is_contract_visible, should_case_get_contract
@@ -130,7 +134,7 @@ async def complete_contract(
 ) -> str:
     """Add or correct the parties' details (such as a bank account) in an unsigned contract, and draft the contract again.
 
-    Under the policy `four-eyes`, the applicant's account waits for a second official unless the applicant entered it.
+    The applicant's account waits for a second official unless the applicant entered it.
     """
     contract, case = await _load_contract_and_case(work, acting, application)
     _authorize_entering_party_details(work, acting, case, contract, set(command.requisites))
@@ -152,13 +156,13 @@ async def _change_account_or_queue_for_confirmation(
         return
     change = PaymentDetailsChange(payment=account, by=acting.account, happened_at=work.now)
     request = build_request_to_confirm_account(work, case, change, uuid4())
-
-    async def apply(within: UnitOfWork) -> None:
-        for other in await record_account_change(within, case, change):
-            if other is not case:
-                await print_latest_account_if_unsigned(within, other, issuer)
-
-    await run_or_queue(work, apply, request, is_exempt=work.actor.role == Role.APPLICANT, is_checked=True)
+    if work.actor.role != Role.APPLICANT:
+        await queue_for_confirmation(work, request)
+        return
+    for other in await record_account_change(work, case, change):
+        if other is not case:
+            await print_latest_account_if_unsigned(work, other, issuer)
+    await close_duplicate_confirmation_requests(work, request)
 
 
 async def print_latest_account_if_unsigned(work: UnitOfWork, case: Case, issuer: DocumentIssuer) -> None:
@@ -246,9 +250,10 @@ async def sign_contract(
     else:
         acting.caller.require_service_provider_role(role, provider=provider)
         acting.set_actor_role(work, role, provider=provider)
+        await require_grant_confirmed(work, case)
     represents = command.party == APPLICANT_PARTY_CODE and _is_acting_as_representative(work, acting, case)
     await _require_complete_before_first_signature(work, case, contract)
-    await require_no_open_hearing_on_decision(work, case, case.get_current_step(SIGN_CONTRACT_STEP).code)
+    require_no_open_hearing_on_decision(case, case.get_current_step(SIGN_CONTRACT_STEP).code, work.now)
     contract.sign_contract_as_party(command.party, acting.account, command.digest, at, represents=represents)
     is_new = bool(contract.pending_events)
     await _order_payment_if_just_signed(work, case, contract)
@@ -265,7 +270,7 @@ async def record_paper_signature(
     contract, case = await _load_contract_and_case(work, acting, application)
     _attribute_events_to_chancellery(work, acting, case)
     await _require_complete_before_first_signature(work, case, contract)
-    await require_no_open_hearing_on_decision(work, case, case.get_current_step(SIGN_CONTRACT_STEP).code)
+    require_no_open_hearing_on_decision(case, case.get_current_step(SIGN_CONTRACT_STEP).code, work.now)
     files_by_digest = await check_and_hash_scans(files, "/scan")
     first, *more = files_by_digest
     contract.record_paper_signature(acting.account, first, command.digest, at, tuple(more))
@@ -294,6 +299,7 @@ async def replace_scan(work: UnitOfWork, acting: ActorContext, application: UUID
 async def _order_payment_if_just_signed(work: UnitOfWork, case: Case, contract: GrantContract) -> None:
     """Fix the account of the first payment order, so that no later correction changes what a treasury has read."""
     if contract.pending_events and (order := contract.orders.get(1)):
+        await require_grant_confirmed(work, case)
         provider, to = case.registered.provider, await load_latest_account(work, case)
         await work.load_person_keys([derive_provider_encryption_key_id(provider)])
         contract.order_payment(1, provider, f"{order.sum:.2f}", to, work.actor.account, order.at)
@@ -338,8 +344,8 @@ async def close_case(work: UnitOfWork, acting: ActorContext, application: UUID, 
     if contested and not case.progress.ended:
         raise ContractContested(number=contested[0].number)
     step = case.get_current_step(SIGN_CONTRACT_STEP).code
-    await require_no_open_hearing_on_decision(work, case, step)
-    await require_time_from_delivery_over(work, find_invitation_to_sign(case), work.now)
+    require_no_open_hearing_on_decision(case, step, work.now)
+    require_time_from_delivery_over(find_invitation_to_sign(case), work.now)
     open_step = case.progress.get_open_step(step)
     deadline = case.calculate_deadline(open_step) if open_step else None
     reason = Personal(person=case.person, text=command.reason)
@@ -367,7 +373,7 @@ async def close_contract_if_decision_was_cancelled(work: UnitOfWork, case: Case)
 
 
 async def _require_complete_before_first_signature(work: UnitOfWork, case: Case, contract: GrantContract) -> None:
-    """Raise ContractHasBlanks if a party's details are missing and the policy `complete-contracts` is on.
+    """Raise ContractHasBlanks if a party's details are missing.
 
     A contract that already has a signature is not checked, because its text can no longer change.
     """

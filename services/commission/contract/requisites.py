@@ -16,7 +16,6 @@ from services.commission.duties import require_not_barred_from_paying_case
 from shared.case.case import Case
 from shared.case.money.payment_details import get_payment_details
 from shared.case.people.address import get_applicant_address
-from shared.case.policies import Policy, load_policies
 from shared.case.refusals import InvalidBankAccountNumber
 from shared.case.successors import get_original_application_id
 from shared.documents.published import LegalActDocumentSettings
@@ -142,10 +141,7 @@ def merge_party_details(
 async def require_may_enter_applicant_bank_account(
     work: UnitOfWork, case: Case, typist: UUID, typed: Mapping[str, PartyRequisitesInput]
 ) -> None:
-    """Raise DeciderMayNotPay if an official who decided the case enters the applicant's bank account.
-
-    This applies only under the policy `separate-duties`.
-    """
+    """Raise DeciderMayNotPay if an official who decided the case enters the applicant's bank account."""
     if (details := typed.get(APPLICANT_PARTY_CODE)) and details.account is not None:
         await require_not_barred_from_paying_case(work, case, typist)
 
@@ -173,8 +169,8 @@ async def build_missing_party_details_error(
 
 
 async def require_complete_party_details(work: UnitOfWork, case: Case, incomplete: tuple[str, ...]) -> None:
-    """Raise ContractHasBlanks if a contract party's details are missing and the policy `complete-contracts` is on."""
-    if incomplete and (await load_policies(work)).is_on(Policy.COMPLETE_CONTRACTS, case.registered.provider):
+    """Raise ContractHasBlanks if a contract party's details are missing."""
+    if incomplete:
         raise await build_missing_party_details_error(work, case, incomplete)
 
 

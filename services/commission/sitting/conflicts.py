@@ -1,7 +1,7 @@
 """Recuses commission members who have a conflict of interest, and checks that the sitting can finish without them.
 
 A member who is a party to a case is recused from that case, and neither signs nor approves the sitting's protocol.
-Under the policy `separate-duties`, a member who registered or checked a case is recused too. That member signs but does
+A member who registered or checked a case is recused too. That member signs but does
 not approve.
 """
 
@@ -12,7 +12,7 @@ from uuid import UUID
 from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBodyMembership
 from services.commission.body.size import require_minimum_member_count
-from services.commission.duties import find_accounts_barred_from_deciding
+from services.commission.duties import find_accounts_barred_from_deciding, predates_separate_duties
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.refusals import NobodyMayPreside, SecretaryIsParty
 from services.commission.sitting.model.state import ProtocolExclusions
@@ -82,10 +82,10 @@ async def check_commission_may_decide_cases(
 
     Raises BodyTooSmall, SecretaryIsParty or NobodyMayPreside.
     """
-    if cases:
-        await require_minimum_member_count(
-            work, cases[0].registered.provider, composition, (c.procedure for c in cases)
-        )
+    for case in cases:
+        is_too_small = len(composition.members) < case.procedure.deciding_body.minimum_size_rule.members
+        if is_too_small and not await predates_separate_duties(work, case):
+            require_minimum_member_count(composition, [case.procedure])
     conflicts = await find_conflicts_of_interest(work, sitting, cases, composition)
     _require_secretary_signer_and_approver(sitting, composition, conflicts)
     return conflicts

@@ -56,7 +56,7 @@ async def check_refusal_grounds_and_update_budgets(
         if item.ground:
             require_applicable_refusal_ground(case, item.ground, at)
             await require_ground_not_excluded(work, case, item.ground, at)
-        elif takes_grounds and await is_refusal_ground_missing(work, item, case, at):
+        elif takes_grounds and is_refusal_ground_missing(item, case, at):
             raise RefusalGroundRequired
         is_granted = item.vote_count and item.vote_count.outcome == "granted" and not item.removal_reason
         is_bound = case.procedure.is_calculated and not case.registered.held

@@ -13,7 +13,6 @@ from shared.case.competition import list_competition_refusal_grounds
 from shared.case.eligibility import calculate_for_refusal, list_usable_ground_titles
 from shared.case.loading import load_case
 from shared.case.money.held_grant import can_be_refused
-from shared.case.policies import Policy, load_policies
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import find_complaint_time_limits
 from shared.texts.languages import Language
@@ -65,18 +64,12 @@ async def list_grounds_open_to_body(work: UnitOfWork, case: Case, language: Lang
 
 
 def is_refusal_ground_required(case: Case, day: date) -> bool:
-    """Return whether the law in force on `day` requires the commission to name a legal ground when it refuses the case.
-
-    The portal's forms always enforce this. The API enforces it only under the policy `hearing`.
-    """
+    """Return whether the law in force on `day` requires the commission to name a legal ground when it refuses the case."""
     return does_commission_make_final_decision(case) and find_complaint_time_limits(day) is not None
 
 
-async def is_refusal_ground_missing(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> bool:
-    """Return whether the agenda item was refused without a legal ground, although the policy `hearing` requires one."""
-    if item.ground or not item.is_refused or not is_refusal_ground_required(case, case.calendar.to_local_date(at)):
-        return False
-    return (await load_policies(work)).is_on(Policy.HEARING, case.registered.provider)
+def is_refusal_ground_missing(item: AgendaItem, case: Case, at: datetime) -> bool:
+    return item.is_refused and not item.ground and is_refusal_ground_required(case, case.calendar.to_local_date(at))
 
 
 async def add_refusal_ground_fields(

@@ -207,7 +207,7 @@ async def check_cases_and_save_sitting(
         case.require_case_not_ended()
         case.validate_step_completion_time(at, work.now, case.get_current_step(kind).code)
     if sitting.protocol and sitting.protocol.is_final:
-        await require_refusal_hearings_completed(work, sitting, cases, at)
+        require_refusal_hearings_completed(sitting, cases, at)
     work.save_aggregate(sitting)
     for case in cases if kind in PROTOCOL_STEP_KINDS else ():  # a withdrawal may have waited for the protocol
         await answer_withdrawal_requests(work, case)

@@ -53,7 +53,7 @@ async def _find_obstacles(work: UnitOfWork, sitting: Sitting) -> dict[UUID, Hear
     obstacles: dict[UUID, HearingObstacle] = {}
     for case in await load_cases(work, [item.application for item in sitting.active_agenda_items if item.is_refused]):
         item, hearing = sitting.items[case.application], find_open_hearing_for_current_vote(case)
-        if blocking := await find_obstacle_to_final_refusal(work, item, case, work.now):
+        if blocking := find_obstacle_to_final_refusal(item, case, work.now):
             is_unanswered = hearing and any(objection.id not in item.answers for objection in hearing.objections)
             obstacles[case.application] = "answer" if is_unanswered else blocking.obstacle
     return obstacles

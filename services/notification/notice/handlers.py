@@ -69,7 +69,7 @@ async def notify_applicant(
         return str(existing_id)
     at = command.at.astimezone(UTC) if command.at else work.now
     opened = case.require_open_step(step.code, caller, at, work.now)
-    await require_no_open_hearing_on_decision(work, case, step.code)
+    require_no_open_hearing_on_decision(case, step.code, work.now)
     await acting.set_event_actor_for_procedure_step(work, case, step, at)
     new_id = await record_notice_to_applicant(work, case, opened, command.channel, at)
     document_id = (
@@ -119,9 +119,7 @@ async def record_notice_to_applicant(
 
 async def _is_hand_over_still_to_come(work: UnitOfWork, case: Case, at: datetime) -> bool:
     """A notice that is signed now cannot have been printed yet. A backdated one states that it was given earlier."""
-    return (
-        at >= work.now and await is_delivery_required(work, case) and not await can_notify_applicant_online(work, case)
-    )
+    return at >= work.now and is_delivery_required(case, at) and not await can_notify_applicant_online(work, case)
 
 
 async def _will_notice_say_how_to_complain(work: UnitOfWork, case: Case, at: datetime) -> bool:

@@ -1,6 +1,6 @@
 """Lists the decisions in a case against which the applicant can file a complaint, each with the filing deadline."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
@@ -50,20 +50,21 @@ def identify_matter(case: Case, about: ComplaintSubject, contested: UUID | None)
     return contested if contested and about in REPEATABLE_DECISIONS else about
 
 
-def list_contestable_decisions(case: Case, *, from_delivery: bool = False) -> list[Grievance]:
+def list_contestable_decisions(case: Case, old_notices: Collection[UUID] = ()) -> list[Grievance]:
     """Return the decisions that the applicant can complain against now: demands, a stop, reductions and the decision.
 
-    Each is included only if it is in force and its notice was sent. A revocation stands in for all. With `from_delivery`,
-    a deadline is counted from the notice's delivery, and there is none before.
+    Each is included only if it is in force and its notice was sent. A revocation stands in for all. A deadline is
+    counted from the notice's delivery. Before that there is none, except that `old_notices` count from their sending.
     """
     if case.is_erased or is_annulment_pending_or_done(case):
         return []
     grievances = []
     for about, contested, decision, notices in _iter_decisions_with_notices(case):
         told_at = decision.told_at
-        if from_delivery and notices:
+        if notices:
             deliveries = (find_delivery(case, notice.id, notice.at) for notice in notices)
-            told_at = min((delivery.at for delivery in deliveries if delivery), default=None)
+            is_old = any(notice.id in old_notices for notice in notices)
+            told_at = min((delivery.at for delivery in deliveries if delivery), default=told_at if is_old else None)
         deadline = calculate_complaint_deadline(case, decision._replace(told_at=told_at))
         grievances.append(Grievance(about, contested, deadline, tuple(notice.id for notice in notices)))
     return grievances

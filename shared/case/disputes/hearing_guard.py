@@ -5,17 +5,15 @@ from datetime import datetime, timedelta
 from uuid import UUID
 
 from shared.case.case import Case
-from shared.case.delivery.guard import NoticeNotDeliveredYet, is_delivery_required
+from shared.case.delivery.guard import NoticeNotDeliveredYet
 from shared.case.disputes import hearing_refusals as refusals
 from shared.case.disputes.hearing import AnyHearing, Hearing, Objection, find_latest_hearing
 from shared.case.disputes.hearing_periods import calculate_hearing_periods, find_applicable_hearing_rule
 from shared.case.disputes.reduction import find_hearing_on_grant
 from shared.case.disputes.revocation import GrantHearing
-from shared.case.policies import Policy, PolicySettings, load_policies
 from shared.contracts.hearing import AnnouncementDelivered, ObjectionAnswer, RefusalIntended
 from shared.contracts.personal import Personal
 from shared.contracts.revocations import RevocationNoticeDelivered
-from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import HearingRule, find_hearing_time_limits
 
 MAX_DAYS_TO_DELIVER_REFUSAL_ANNOUNCEMENT = 60
@@ -25,20 +23,7 @@ A later delivery date is rejected as a likely typo, because a recorded date cann
 """
 
 
-def is_hearing_required(case: Case, policies: PolicySettings, at: datetime) -> bool:
-    """Return whether the applicant must get a chance to object (a hearing) before a refusal that is dated `at`."""
-    return policies.is_on(Policy.HEARING, case.registered.provider) and _is_hearing_required_by_law(case, at)
-
-
-async def load_policies_and_check_if_hearing_required(work: UnitOfWork, case: Case, at: datetime) -> bool:
-    """Return whether the applicant must get a chance to object (a hearing) before a refusal that is dated `at`.
-
-    Load the policies only if the law provides for one.
-    """
-    return _is_hearing_required_by_law(case, at) and is_hearing_required(case, await load_policies(work), at)
-
-
-def _is_hearing_required_by_law(case: Case, at: datetime) -> bool:
+def is_hearing_required(case: Case, at: datetime) -> bool:
     """Return whether the law in force at `at` gives the applicant a hearing before a refusal.
 
     Always return True if a hearing is open, so that an official cannot avoid it by stating another date.
@@ -151,7 +136,7 @@ def require_any_open_hearing(case: Case) -> AnyHearing:
     raise refusals.HearingOver
 
 
-async def require_no_open_hearing_on_decision(work: UnitOfWork, case: Case, step: str) -> None:
+def require_no_open_hearing_on_decision(case: Case, step: str, now: datetime) -> None:
     """Raise CorrectionBeingHeard if `step` would finalise a decision that the office plans to change to a refusal.
 
     The applicant's hearing on that refusal must end first.
@@ -161,19 +146,18 @@ async def require_no_open_hearing_on_decision(work: UnitOfWork, case: Case, step
         return
     decision = hearing.intent.refusing_step
     is_made_final = decision in case.procedure.preceding_steps[step] and case.progress.get_step_completion(decision)
-    if is_made_final and await load_policies_and_check_if_hearing_required(work, case, work.now):
+    if is_made_final and is_hearing_required(case, now):
         raise refusals.CorrectionBeingHeard
 
 
-async def find_end_of_hearing(work: UnitOfWork, case: Case, hearing: AnyHearing) -> datetime | None:
+def find_end_of_hearing(hearing: AnyHearing) -> datetime | None:
     """Return from when the announced decision may be made, or None if the announcement must first be delivered."""
-    differs = hearing.is_open and hearing.heard_from != hearing.earliest_refusal_time
-    return hearing.heard_from if differs and await is_delivery_required(work, case) else hearing.earliest_refusal_time
+    return hearing.heard_from if hearing.is_open else hearing.earliest_refusal_time
 
 
-async def require_end_of_hearing(work: UnitOfWork, case: Case, hearing: AnyHearing) -> datetime:
+def require_end_of_hearing(case: Case, hearing: AnyHearing) -> datetime:
     """Return from when the announced decision may be made. Raises NoticeNotDeliveredYet."""
-    if (end := await find_end_of_hearing(work, case, hearing)) is None:
+    if (end := find_end_of_hearing(hearing)) is None:
         raise NoticeNotDeliveredYet(numbers=case.registered.number)
     return end
 
@@ -189,15 +173,8 @@ def find_hearing_of_refusal(case: Case, step: str) -> Hearing | None:
     )
 
 
-async def require_applicant_heard(
-    work: UnitOfWork,
-    case: Case,
-    step: str,
-    ground: str,
-    at: datetime,
-    answers: Mapping[UUID, str],
-    *,
-    is_required: bool,
+def require_applicant_heard(
+    case: Case, step: str, ground: str, at: datetime, answers: Mapping[UUID, str]
 ) -> tuple[ObjectionAnswer, ...]:
     """Check that the applicant had the chance to object before `step` refuses the application on this ground at `at`.
 
@@ -207,8 +184,9 @@ async def require_applicant_heard(
     nor the answers are enforced, but the result still lists every known objection.
     """
     hearing = find_hearing_of_refusal(case, step)
+    is_required = is_hearing_required(case, at)
     if is_required:
-        await _require_hearing_held_on_refusal_reason(work, case, hearing, ground, at)
+        _require_hearing_held_on_refusal_reason(case, hearing, ground, at)
     return collect_answers(case, hearing.objections if hearing else (), answers, is_required=is_required)
 
 
@@ -228,12 +206,10 @@ def collect_answers(
     )
 
 
-async def _require_hearing_held_on_refusal_reason(
-    work: UnitOfWork, case: Case, hearing: Hearing | None, ground: str, at: datetime
-) -> None:
+def _require_hearing_held_on_refusal_reason(case: Case, hearing: Hearing | None, ground: str, at: datetime) -> None:
     if hearing is None:
         raise refusals.RefusalNotAnnounced
     if hearing.intent.ground != ground:
         raise refusals.GroundNotAnnounced
-    if at < (end := await require_end_of_hearing(work, case, hearing)):
+    if at < (end := require_end_of_hearing(case, hearing)):
         raise refusals.NotHeardYet(refuse_from=case.format_local_time(end))

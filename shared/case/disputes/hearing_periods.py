@@ -36,7 +36,7 @@ class HearingTimes(TypedDict):
 
 
 def find_applicable_hearing_rule(procedure: Procedure, day: date) -> HearingRule | None:
-    """Return the legal rule that requires a hearing before a refusal on this day, ignoring the provider's policy.
+    """Return the legal rule that requires a hearing before a refusal on this day.
 
     Return None if the law was not yet in force, if the procedure handles a list of recipients, or if its total time
     limit is shorter than the rule's `not_under`.
@@ -90,7 +90,7 @@ def count_hearing_from_delivery(
 def calculate_last_day_to_announce_refusal(procedure: Procedure, calendar: Calendar, due: datetime) -> date | None:
     """Return the last working day on which the office can announce an intended refusal and still refuse by `due`.
 
-    Return None if the law gives this refusal no hearing. The caller checks the provider's policy.
+    Return None if the law gives this refusal no hearing.
     """
     day = calendar.to_local_date(due)
     if (rule := find_applicable_hearing_rule(procedure, day)) is None:

@@ -51,7 +51,7 @@ class UnknownObjection(Refused):
 
 
 class HearingNotRequired(Refused):
-    """An intended refusal cannot be announced, because neither the law nor the office's policy gives this case a hearing."""
+    """An intended refusal cannot be announced, because the law gives this case no hearing."""
 
 
 class NoRefusalAnnounced(Refused):

@@ -17,12 +17,10 @@ from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.money.payment_status import calculate_payment_status, get_granted_benefit, list_payment_months
-from shared.case.policies import Policy, load_policies
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import ApplicationDetermined, Giving, GrantStopped, PaymentMade, PaymentSentBack
 from shared.contracts.money import BenefitEvent, GrantResumed
 from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld, PaymentHoldLifted
-from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import PaymentTimeLimit
 from shared.procedure.general_law import CarryOutRule, find_time_limit_to_carry_out_decision
 
@@ -41,7 +39,7 @@ class PaymentDeadline:
     - `since`: the decision, or the moment from which the payment could be made again after a hold, a return or a stop.
     - `payable_since_event`: the event that ended the case, or the one that made the payment possible again.
     - `is_held`: the recipient has no usable account. The payment is then never late.
-    - `is_escalating`: the deadline is put into the work queues, because the policy `hearing` was on at the decision.
+    - `is_escalating`: the deadline is put into the work queues. An earlier release's decision may lack this.
     """
 
     since: datetime
@@ -78,14 +76,12 @@ def build_payment_deadline_response_fields(
     }
 
 
-async def should_escalate_late_payment(work: UnitOfWork, case: Case, at: datetime) -> bool:
+def should_escalate_late_payment(case: Case, at: datetime) -> bool:
     """Return whether a late payment of a benefit that is granted at `at` will show as overdue in officials' work queues.
 
-    It will if the provider has the policy `hearing` on. The decision's event stores the result, so switching the policy
-    on never affects the payments of earlier decisions.
+    The decision's event stores the result, so that an upgrade makes no task of an old payment.
     """
-    rule = _find_payment_time_limit_rule(case, case.calendar.to_local_date(at))
-    return rule is not None and (await load_policies(work)).is_on(Policy.HEARING, case.registered.provider)
+    return _find_payment_time_limit_rule(case, case.calendar.to_local_date(at)) is not None
 
 
 def _find_payment_time_limit_rule(case: Case, day: date) -> PaymentTimeLimit | CarryOutRule | None:

@@ -110,15 +110,9 @@ problems:
   sum-not-calculated:
     title: {kk: Бұл сома формуламен есептелмейді, ru: Эту сумму не рассчитывают по формуле, en: No formula calculates this sum}
     fix: {kk: Соманы бос қалдырыңыз., ru: Оставьте сумму пустой., en: Leave the sum empty.}
-  departure-cannot-be-confirmed:
-    title: {kk: Мұнда ауытқуды екінші қызметкер растай алмайды, ru: Здесь второй сотрудник не может подтвердить отступление, en: A second official cannot confirm a departure here}
-    fix:
-      kk: Тізім не шарт бойынша төлемді растауға дейін ұстап тұру мүмкін емес. Жауаптарды түзетіңіз немесе есеп бойынша шешіңіз.
-      ru: Выплату по списку или договору нельзя задержать до подтверждения. Исправьте ответы или решите по расчёту.
-      en: The payment of a list or a contract cannot wait for that. Correct the answers, or follow the calculation.
   departure-not-confirmed:
     title: {kk: Есептен ауытқу әлі расталмаған, ru: Отступление от расчёта ещё не подтверждено, en: The departure from the calculation is not confirmed yet}
-    detail: {kk: "Ауытқу {number} ісінде. Төлем де, қайта есептеу де күтіп тұр.", ru: "Отступление есть в деле {number}. Выплата и перерасчёт ждут.", en: "The departure is in case {number}. Payments and recalculations wait."}
+    detail: {kk: "Ауытқу {number} ісінде. Төлем, қайта есептеу және шартқа қол қою күтіп тұр.", ru: "Отступление есть в деле {number}. Выплата, перерасчёт и подписание договора ждут.", en: "The departure is in case {number}. Payments, recalculations and the signing of a contract wait."}
     fix: {kk: Оны екінші қызметкер істің бетінде растауы керек., ru: Его должен подтвердить второй сотрудник на странице дела., en: A second official must confirm it on the case's page.}
   departure-still-grants:
     title: {kk: Ауытқуы бар шешім әлі күшінде, ru: Решение с отступлением ещё действует, en: The decision that departs still stands}

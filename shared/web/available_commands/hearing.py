@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from shared.case.case import Case
 from shared.case.disputes.hearing import AnyHearing, Objection, find_latest_hearing
-from shared.case.disputes.hearing_guard import find_hearing_of_refusal, load_policies_and_check_if_hearing_required
+from shared.case.disputes.hearing_guard import find_hearing_of_refusal, is_hearing_required
 from shared.case.disputes.reduction import find_open_hearing_on_grant
 from shared.contracts.hearing import RefusalIntended
 from shared.identity.tokens import Caller
@@ -90,7 +90,7 @@ async def _adapt_refusal_command_to_hearing(
         return [plain]
     step = case.get_current_step(announcing.step_kind)
     may_refuse = caller.has_role(step.role, provider=case.get_step_office(step)) and case.is_this_service_responsible
-    is_required = may_refuse and await load_policies_and_check_if_hearing_required(work, case, work.now)
+    is_required = may_refuse and is_hearing_required(case, work.now)
     presets = {"told_at": None} if case.registered.channel == "portal" else {}
     announcement = replace(
         announcing.first, preset_fields=presets, choices=refusal.choices, step_kind=refusal.step_kind

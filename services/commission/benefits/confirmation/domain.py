@@ -1,4 +1,4 @@
-"""Aggregates for the policy `four-eyes`: a command about money that waits for a second official."""
+"""Aggregates for a command about money that waits for a second official."""
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 

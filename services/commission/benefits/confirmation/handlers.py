@@ -11,7 +11,6 @@ from services.commission.benefits.confirmation.domain import (
     QueuedRequest,
 )
 from services.commission.benefits.confirmation.refusals import ConfirmationAlreadyClosed
-from shared.case.policies import Policy, load_policies
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -38,31 +37,15 @@ def get_confirming_official(acting: ActorContext) -> UUID | None:
     return acting.caller.account if isinstance(acting, ConfirmingOfficialContext) else None
 
 
-async def is_confirmation_required(work: UnitOfWork, provider: str) -> bool:
-    return (await load_policies(work)).is_on(Policy.FOUR_EYES, provider)
-
-
-async def run_or_queue(
-    work: UnitOfWork,
-    run: Callable[[UnitOfWork], Awaitable[object]],
-    *requests: ConfirmationRequest,
-    must_wait: bool = False,
-    is_exempt: bool = False,
-    is_checked: bool = False,
+async def queue_if_effective(
+    work: UnitOfWork, run: Callable[[UnitOfWork], Awaitable[object]], request: ConfirmationRequest
 ) -> None:
-    """Run a command now or, under the policy `four-eyes`, queue its requests. Either replaces their waiting duplicates.
+    """Rehearse a command, so that its author sees a refusal, and queue it unless it would change nothing.
 
-    `must_wait` and `is_exempt` overrule the policy. A command is rehearsed before it is queued, so that its author sees
-    a refusal, and `run` must therefore load what it changes. With `is_checked`, the caller has already made the checks,
-    and `run` only ever gets `work`.
+    `run` gets a unit of work of its own, so it must load what it changes.
     """
-    if is_exempt or not (must_wait or await is_confirmation_required(work, requests[0].proposal.provider)):
-        await run(work)
-        for request in requests:
-            await close_duplicate_confirmation_requests(work, request)
-    elif is_checked or await run_command_without_commit(work, run):
-        for request in requests:
-            await queue_for_confirmation(work, request)
+    if await run_command_without_commit(work, run):
+        await queue_for_confirmation(work, request)
 
 
 async def run_command_without_commit(work: UnitOfWork, handler: Callable[[UnitOfWork], Awaitable[object]]) -> bool:

@@ -25,7 +25,7 @@ class BankReferenceMissing(Refused):
 
 
 class DepartureNotConfirmed(Refused):
-    """Nothing is paid or recalculated until a second official confirms the departure in case `number`."""
+    """Nothing is paid, recalculated or signed for the office until a second official confirms the departure in case `number`."""
 
     is_temporary = True
     param_names = ("number",)

@@ -21,7 +21,7 @@ from services.commission.benefits.entitlement.commands import (
     SetBankAccount,
     WriteOffDebt,
 )
-from services.commission.benefits.entitlement.four_eyes import run_or_queue_on_entitlement
+from services.commission.benefits.entitlement.four_eyes import queue_on_entitlement
 from services.commission.benefits.entitlement.handlers import BudgetYear
 from services.commission.benefits.entitlement.schemas import YearlyBudgetResponse, build_budget_response
 from shared.case.people.read_access import (
@@ -62,7 +62,7 @@ async def get_budget(
 async def record_benefit_payment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordPayment
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_on_entitlement, confirmables.PAYMENT, entitlement, command)
+    return await by.execute(queue_on_entitlement, confirmables.PAYMENT, entitlement, command)
 
 
 @entitlement_router.post(
@@ -71,14 +71,14 @@ async def record_benefit_payment(
 async def record_payment_returned_by_bank(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordPaymentReturnedByBank
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_on_entitlement, confirmables.RETURN, entitlement, command)
+    return await by.execute(queue_on_entitlement, confirmables.RETURN, entitlement, command)
 
 
 @entitlement_router.post("/sent-back/undone", status_code=201, summary="Undo a return that was recorded by mistake")
 async def cancel_payment_return(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: CancelPaymentReturn
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_on_entitlement, confirmables.CANCELLED_RETURN, entitlement, command)
+    return await by.execute(queue_on_entitlement, confirmables.CANCELLED_RETURN, entitlement, command)
 
 
 @entitlement_router.post(
@@ -87,14 +87,14 @@ async def cancel_payment_return(
 async def confirm_payment_return(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: ConfirmPaymentReturn
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_on_entitlement, confirmables.UPHELD_RETURN, entitlement, command)
+    return await by.execute(queue_on_entitlement, confirmables.UPHELD_RETURN, entitlement, command)
 
 
 @entitlement_router.post("/returns", name="give_back", status_code=201, summary="Record that overpaid money came back")
 async def record_repayment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordOverpaymentRepayment
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_on_entitlement, confirmables.REPAYMENT, entitlement, command)
+    return await by.execute(queue_on_entitlement, confirmables.REPAYMENT, entitlement, command)
 
 
 @entitlement_router.post(
@@ -103,21 +103,21 @@ async def record_repayment(
 async def cancel_last_repayment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: CancelLastRepayment
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_on_entitlement, confirmables.CANCELLED_REPAYMENT, entitlement, command)
+    return await by.execute(queue_on_entitlement, confirmables.CANCELLED_REPAYMENT, entitlement, command)
 
 
 @entitlement_router.post("/write-offs", status_code=201, summary="Write off a debt")
 async def write_off_debt(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: WriteOffDebt
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_on_entitlement, confirmables.WRITE_OFF, entitlement, command)
+    return await by.execute(queue_on_entitlement, confirmables.WRITE_OFF, entitlement, command)
 
 
 @entitlement_router.post("/write-offs/undone", status_code=201, summary="Undo a write-off that was a mistake")
 async def cancel_write_off(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: CancelWriteOff
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_on_entitlement, confirmables.CANCELLED_WRITE_OFF, entitlement, command)
+    return await by.execute(queue_on_entitlement, confirmables.CANCELLED_WRITE_OFF, entitlement, command)
 
 
 @entitlement_router.post(
@@ -126,18 +126,18 @@ async def cancel_write_off(
 async def correct_balance(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: CorrectBalance
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_on_entitlement, confirmables.BALANCE_CORRECTION, entitlement, command)
+    return await by.execute(queue_on_entitlement, confirmables.BALANCE_CORRECTION, entitlement, command)
 
 
 @entitlement_router.put("/account", name="name_account", summary="Set the recipient's bank account")
 async def set_bank_account(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: SetBankAccount
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_on_entitlement, confirmables.ACCOUNT, entitlement, command)
+    return await by.execute(queue_on_entitlement, confirmables.ACCOUNT, entitlement, command)
 
 
 @entitlement_router.put("/cash", summary="Pay the recipient in cash from now on")
 async def choose_cash_payment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: ChooseCashPayment
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_on_entitlement, confirmables.CASH, entitlement, command)
+    return await by.execute(queue_on_entitlement, confirmables.CASH, entitlement, command)

@@ -1,17 +1,15 @@
 """Applies a clerk's correction of an applicant's payment details, with the same safeguards as any change of bank account."""
 
-from functools import partial
 from uuid import UUID
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
-from services.commission.benefits.confirmation.handlers import get_confirming_official, run_or_queue
+from services.commission.benefits.confirmation.handlers import get_confirming_official, queue_for_confirmation
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ChooseCashPayment, SetBankAccount
 from services.commission.benefits.entitlement.four_eyes import build_details_target
 from services.commission.benefits.entitlement.payee import get_applicant_name, get_personal_text_or_empty
 from services.commission.benefits.entitlement.updates import change_payment_details
 from services.commission.benefits.entitlement.values import PaymentDetailsChange
-from services.commission.duties import is_account_barred_from_paying_case
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.payment_details import pays_money_to_applicant
@@ -23,11 +21,9 @@ from shared.web.commands import ActorContext
 
 
 async def when_payment_details_are_corrected_then_change_them(work: UnitOfWork, row: EventRow) -> None:
-    """Apply a clerk's correction of the applicant's payment details, or queue it for a second official's confirmation.
+    """Queue a clerk's correction of the applicant's payment details for a second official's confirmation.
 
-    The correction is queued under the policy `four-eyes`. It is also queued if the clerk helped to decide the case
-    under the policy `separate-duties`: it cannot be refused here, because the intake service has already accepted it.
-    The queued request gets the id of the correction's event.
+    The request gets the id of the correction's event.
     """
     if (clerk := ApplicantDetailsGiven.model_validate_json(row.data).corrected_by) is None:
         return
@@ -36,11 +32,7 @@ async def when_payment_details_are_corrected_then_change_them(work: UnitOfWork, 
     is_relevant = pays_money_to_applicant(case.procedure) and work.key_ring.has_key(case.person)
     if payment is None or not is_relevant or await _is_correction_applied_or_queued(work, case, row.id):
         return
-    request = _build_request_to_confirm_correction(work, case, payment, row.id, clerk)
-    change = PaymentDetailsChange(payment=payment, by=clerk, happened_at=work.now, correction=row.id)
-    is_barred = await is_account_barred_from_paying_case(work, case, clerk)
-    apply = partial(_apply_correction, case=case, change=change)
-    await run_or_queue(work, apply, request, must_wait=is_barred, is_checked=True)
+    await queue_for_confirmation(work, _build_request_to_confirm_correction(work, case, payment, row.id, clerk))
 
 
 async def _is_correction_applied_or_queued(work: UnitOfWork, case: Case, correction: UUID) -> bool:
@@ -77,9 +69,5 @@ async def apply_confirmed_correction(
         confirmed_by=get_confirming_official(acting),
         correction=request.request,
     )
-    await _apply_correction(work, case, change)
-    return case.subject
-
-
-async def _apply_correction(work: UnitOfWork, case: Case, change: PaymentDetailsChange) -> None:
     await change_payment_details(work, await load_chain(work, case), change)
+    return case.subject

@@ -1,4 +1,4 @@
-"""Runs a command on one entitlement at once or, under the policy `four-eyes`, queues it for a second official.
+"""Queues a command on one entitlement for a second official.
 
 A command that stops a benefit is never queued. It sends no money anywhere, and waiting could cause an overpayment.
 """
@@ -10,7 +10,7 @@ from services.commission.benefits.confirmation.confirmable import Confirmable
 from services.commission.benefits.confirmation.domain import ConfirmationKind, ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import (
     list_duplicate_confirmation_requests,
-    run_or_queue,
+    queue_if_effective,
 )
 from services.commission.benefits.confirmation.refusals import ConfirmationOutdated
 from services.commission.benefits.entitlement import commands
@@ -38,7 +38,7 @@ ORDERS_PAID_SINCE_REQUEST_SQL = """select data::json ->> 'order' as path from ev
     and position > (select position from events where stream = $2 and version = 1)"""
 
 
-async def run_or_queue_on_entitlement[CommandT: Command](
+async def queue_on_entitlement[CommandT: Command](
     work: UnitOfWork, acting: ActorContext, confirmable: Confirmable[CommandT], key: UUID, command: CommandT
 ) -> str:
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
@@ -47,7 +47,7 @@ async def run_or_queue_on_entitlement[CommandT: Command](
     is_bare_repayment = isinstance(command, commands.RecordOverpaymentRepayment) and not command.reference
     if is_bare_repayment and await list_duplicate_confirmation_requests(work, request):
         raise RepaymentNeedsReference
-    await run_or_queue(work, lambda within: confirmable.run(within, acting, request, command), request)
+    await queue_if_effective(work, lambda within: confirmable.run(within, acting, request, command), request)
     return str(key)
 
 

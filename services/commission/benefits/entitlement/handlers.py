@@ -51,7 +51,6 @@ from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
 from shared.case.money.held_grant import require_benefit_not_below_cancelled_grant
 from shared.case.money.payment_status import list_payment_months
-from shared.case.policies import Policy, load_policies
 from shared.case.successors import get_year_that_grant_counts_for
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving, Proposed
@@ -181,21 +180,15 @@ async def _select_budget_year(
         for needed in sorted({month.year for month in list_payment_months(benefit) if month.year <= year}):
             await _find_yearly_budget(work, case, gives, needed)
         return benefit.first.year, True
-    later_years = await list_later_budget_years(work, case, gives, benefit, year)
+    later_years = list_later_budget_years(gives, benefit, year)
     for needed in (year, *later_years):
         await _find_yearly_budget(work, case, gives, needed)
     return year, bool(later_years)
 
 
-async def list_later_budget_years(
-    work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, year: int
-) -> list[int]:
+def list_later_budget_years(gives: BenefitRules, benefit: Giving, year: int) -> list[int]:
     """Return the years after `year` whose budgets pay for a part of the benefit."""
-    later = sorted({month.year for month in list_payment_months(benefit) if month.year > year})
-    if not (later and gives.budget):
-        return []
-    is_on = (await load_policies(work)).is_on(Policy.BUDGET_BY_PAYMENT_YEAR, case.registered.provider)
-    return later if is_on else []
+    return sorted({month.year for month in list_payment_months(benefit) if month.year > year}) if gives.budget else []
 
 
 async def _create_or_reuse_entitlement(

@@ -25,7 +25,6 @@ from shared.case.case import Case
 from shared.case.collection import DebtHold, find_debt_hold
 from shared.case.loading import load_case
 from shared.case.money.payment_status import is_granted_in_kind, withholds_debts
-from shared.case.policies import Policy, load_policies
 from shared.case.successors import get_ids_of_case_and_predecessors, get_original_application_id
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -130,10 +129,7 @@ async def withhold_for_debts(
 
 
 async def load_debt_hold(work: UnitOfWork, case: Case) -> DebtHold | None:
-    """A sum must not depend on who asks, so only the policy counts and not a request to be held to it."""
-    chain = [link.case for link in (await load_chain(work, case)).links]
-    is_on = (await load_policies(work)).is_on(Policy.DELIVERY, case.registered.provider)
-    return find_debt_hold(chain, work.now, counts_from_delivery=is_on)
+    return find_debt_hold([link.case for link in (await load_chain(work, case)).links], work.now)
 
 
 async def _load_collectable_debts(work: UnitOfWork, case: Case) -> tuple[list[Debt], list[Debt]]:

@@ -343,7 +343,7 @@ class PaidSumNotClaimable(Refused):
 
 
 class ClaimNeedsHearing(Refused):
-    """Under the policy `hearing`, only a revocation or a demand claims paid money for false data. Nothing is unpaid."""
+    """Only a revocation or a demand claims paid money for false data. Nothing is unpaid."""
 
 
 class UnknownStop(BenefitStopReasonNotRecorded, code="unknown-stop"):

@@ -1,10 +1,10 @@
 """Says whether a circumstance stops a chain of benefits, and whether it claims a paid sum back."""
 
+from datetime import datetime
+
 from services.commission.benefits.entitlement.chain import BenefitChain
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
 from shared.case.case import Case
-from shared.case.policies import Policy, load_policies
-from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import Stop
 from shared.procedure.general_law import (
     find_revocation_rule,
@@ -34,7 +34,7 @@ def is_paid_sum_claimed_by(
     return is_claiming and chain.has_sent_one_time_sum_by(circumstance.since)
 
 
-async def does_claim_need_hearing(work: UnitOfWork, case: Case, code: str, *, is_claim_asked: bool = False) -> bool:
+def does_claim_need_hearing(case: Case, code: str, now: datetime, *, is_claim_asked: bool = False) -> bool:
     """Return whether a stop on this ground must spare paid money, because only the head claims it, after a hearing.
 
     That concerns false data: the general law's ground of a revocation, and any temporary ground on which the act or the
@@ -45,8 +45,7 @@ async def does_claim_need_hearing(work: UnitOfWork, case: Case, code: str, *, is
         return False
     if not (is_claim_asked or is_paid_sum_claimed(ground) or is_ground_of_revocation(code)):
         return False
-    is_law_known = find_revocation_rule(case.calendar.to_local_date(work.now)) is not None
-    return is_law_known and (await load_policies(work)).is_on(Policy.HEARING, case.registered.provider)
+    return find_revocation_rule(case.calendar.to_local_date(now)) is not None
 
 
 def is_chain_stopped_by(

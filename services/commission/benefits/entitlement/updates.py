@@ -170,7 +170,7 @@ async def stop_chain(
 ) -> None:
     """Stop every benefit of a chain. With `claims_paid_sum`, even a one-time sum that was paid in time is owed."""
     case = chain.case
-    spares = not is_heard and await does_claim_need_hearing(work, case, reason.ground, is_claim_asked=claims_paid_sum)
+    spares = not is_heard and does_claim_need_hearing(case, reason.ground, work.now, is_claim_asked=claims_paid_sum)
     claims = claims_paid_sum and not spares
 
     def stop(members: Sequence[Entitlement], _: Entitlement) -> None:

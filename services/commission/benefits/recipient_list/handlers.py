@@ -11,11 +11,12 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import (
     get_confirming_official,
-    run_or_queue,
+    queue_if_effective,
 )
+from services.commission.benefits.confirmation.unconfirmed_grants import require_grant_confirmed
 from services.commission.benefits.entitlement.commands import RecordPaymentReturnedByBank
 from services.commission.benefits.entitlement.confirmables import RETURN
-from services.commission.benefits.entitlement.four_eyes import run_or_queue_on_entitlement
+from services.commission.benefits.entitlement.four_eyes import queue_on_entitlement
 from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payment_handlers import (
     authorize_caller_as_executor,
@@ -86,10 +87,10 @@ class RecipientListAmountsDue(NamedTuple):
 @router.command(
     "/payment", "Pay the list and finalise its table for the bank", roles=OFFICIAL_ROLES, status_code=201, name="pay"
 )
-async def pay_list_or_queue_for_confirmation(
+async def queue_list_payment(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: PayListedRecipients
 ) -> str:
-    """Pay an approved list of recipients. Under the policy `four-eyes`, queue the payment for a second official instead."""
+    """Queue the payment of an approved list of recipients for a second official."""
     case = await load_case(work, application)
     pay = partial(pay_approved_recipient_list, acting=acting, application=application, command=command)
     provider = case.registered.provider
@@ -101,7 +102,7 @@ async def pay_list_or_queue_for_confirmation(
         list_recalculations=len(list_recalculations_of_list(case)),
     )
     body = Personal(person=case.person, text=command.model_dump_json())
-    await run_or_queue(work, pay, ConfirmationRequest(uuid4(), proposal, body, None, acting.account, work.now))
+    await queue_if_effective(work, pay, ConfirmationRequest(uuid4(), proposal, body, None, acting.account, work.now))
     return str(application)
 
 
@@ -120,6 +121,7 @@ async def pay_approved_recipient_list(
         case.require_open_step(step.code, acting.caller, at, work.now)
         await acting.set_event_actor_for_procedure_step(work, case, step, at)
     await require_not_barred_from_paying_case(work, case, acting.account)
+    await require_grant_confirmed(work, case)
     if (due := await calculate_recipient_list_payment(work, case)) is None:
         raise RecipientListStillBeingProcessed
     rule, payment = (
@@ -195,4 +197,4 @@ async def record_list_payment_returned_by_bank(
         raise PersonNotPaidThroughRecipientList
     work.save_aggregate(share)
     returned = RecordPaymentReturnedByBank(month=share.paid_months[0], reason=command.reason, sent_on=command.sent_on)
-    return await run_or_queue_on_entitlement(work, acting, RETURN, share.key, returned)
+    return await queue_on_entitlement(work, acting, RETURN, share.key, returned)

@@ -8,7 +8,7 @@ from fastapi import APIRouter, Depends, File, Form, Request, Response, UploadFil
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.api import EntitlementId, ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.benefits.entitlement.commands import ResumePayments, StopPayments
-from services.commission.benefits.entitlement.four_eyes import run_or_queue_on_entitlement
+from services.commission.benefits.entitlement.four_eyes import queue_on_entitlement
 from services.commission.benefits.stop import manual_stops, registry, upload
 from services.commission.benefits.stop.confirmables import RESUMPTION
 from services.commission.benefits.stop.refusals import InvalidRowsInBenefitStopTable
@@ -86,4 +86,4 @@ async def stop_benefit_payments(
 async def resume_benefit_payments(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: ResumePayments
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue_on_entitlement, RESUMPTION, entitlement, command)
+    return await by.execute(queue_on_entitlement, RESUMPTION, entitlement, command)

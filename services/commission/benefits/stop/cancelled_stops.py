@@ -3,7 +3,6 @@
 from functools import partial
 from uuid import UUID
 
-from services.commission.benefits.confirmation.handlers import is_confirmation_required
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_request
@@ -11,8 +10,8 @@ from services.commission.benefits.entitlement.payment_handlers import load_entit
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
 from services.commission.benefits.stop.confirmables import RESUMPTION
 from services.commission.benefits.stop.handlers import resume_chain
-from services.commission.benefits.stop.manual_stops import resume_stopped_benefit, retract_ground_if_permanent
-from services.commission.benefits.stop.rulings import carry_out_or_queue_ruling, has_obstacle, was_ruling_handled
+from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
+from services.commission.benefits.stop.rulings import has_obstacle, queue_ruling, was_ruling_handled
 from shared.case.disputes.complaints import (
     CaseComplaint,
     find_complaint,
@@ -44,7 +43,7 @@ async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: Even
         if complaint.registered.covers_chain or not await has_obstacle(work, resume):
             _, entitlement = await load_entitlement_with_case(work, case.application)
             request = build_entitlement_request(work, RESUMPTION, author, case, entitlement, command)
-            await carry_out_or_queue_ruling(work, resume, [request], row.id)
+            await queue_ruling(work, [request], row.id)
     elif complaint.registered.covers_chain:
         undo = partial(_undo_replaced_stop, application=case.application, quashed=stop, complaint=complaint, by=author)
         if not await has_obstacle(work, undo):
@@ -61,11 +60,10 @@ async def _undo_replaced_stop(
 ) -> str:
     """Undo a quashed stop behind the one in force, so that it cannot come back when that one is undone.
 
-    This benefit stays stopped, so no second official is asked. The person's other benefits would resume, so under the
-    policy `four-eyes` they are left to an executor.
+    This benefit stays stopped, so no second official is asked. The person's other benefits would resume, so they are
+    left to an executor.
     """
     case, entitlement = await load_entitlement_with_case(work, application)
-    is_only_for_chain = await is_confirmation_required(work, case.registered.provider)
     reports = entitlement.list_reports_of_stop(get_stop_id(quashed))
     others = [stop for stop in entitlement.ordinary_stops if stop not in reports]
     is_replaced = any(other.since <= quashed.since or other == entitlement.stop_in_force for other in others)
@@ -75,6 +73,4 @@ async def _undo_replaced_stop(
             await resume_chain(
                 work, await load_chain(work, case, entitlement), mistake, complaint.number, is_quashed=True
             )
-            if not is_only_for_chain:
-                await retract_ground_if_permanent(work, case, entitlement, mistake, complaint.number)
     return str(application)

@@ -10,7 +10,7 @@ from uuid import uuid4
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
-from services.commission.benefits.confirmation.handlers import run_or_queue
+from services.commission.benefits.confirmation.handlers import queue_if_effective
 from services.commission.benefits.entitlement.chain import BenefitChain, load_chain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import (
@@ -130,8 +130,7 @@ async def stop_all_entitlements(
 async def cancel_stop_reason_or_queue_for_confirmation(
     work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: CancelReasonToStopBenefits
 ) -> str:
-    """Cancel a reason to stop a person's benefits. Under the policy `four-eyes`, queue the command for a second
-    official.
+    """Queue the cancellation of a reason to stop a person's benefits for a second official.
 
     If the person has no benefit, the command is never queued: it releases no money, and the person has no key with
     which to encrypt a queued command.
@@ -147,7 +146,7 @@ async def cancel_stop_reason_or_queue_for_confirmation(
         provider=provider, kind="lifting", target=f"lifting:{payee.person}", application=case.application
     )
     body, name = payee.as_personal_data(command.model_dump_json()), payee.as_personal_data(payee.name)
-    await run_or_queue(work, cancel, ConfirmationRequest(uuid4(), proposal, body, name, acting.account, work.now))
+    await queue_if_effective(work, cancel, ConfirmationRequest(uuid4(), proposal, body, name, acting.account, work.now))
     return provider
 
 

@@ -77,8 +77,8 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
         raise StopWasQuashed
     reason = ReasonToStopBenefits(command.ground, command.since, acting.account)
     claims = is_paid_sum_claimed_by(chain, reason, is_claim_asked=command.claims_paid_sum)
-    if _would_only_claim(chain, reason, claims_paid_sum=claims) and await does_claim_need_hearing(
-        work, case, command.ground, is_claim_asked=claims
+    if _would_only_claim(chain, reason, claims_paid_sum=claims) and does_claim_need_hearing(
+        case, command.ground, work.now, is_claim_asked=claims
     ):
         raise ClaimNeedsHearing
     if ground.for_good:

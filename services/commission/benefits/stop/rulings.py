@@ -1,14 +1,14 @@
-"""Carries out a satisfied complaint that releases money, or leaves that among the requests to confirm."""
+"""Leaves a satisfied complaint that releases money among the requests to confirm."""
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterable
 from uuid import UUID, uuid5
 
 from pydantic_core import from_json
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest
 from services.commission.benefits.confirmation.handlers import (
+    queue_for_confirmation,
     run_command_without_commit,
-    run_or_queue,
 )
 from services.commission.benefits.entitlement.refusals import (
     BenefitAlreadyGrantedThisYear,
@@ -38,21 +38,13 @@ async def was_ruling_handled(work: UnitOfWork, cases: list[Case], ruling: UUID) 
     return str(ruling) in causes or await work.store.find_existing_stream(requests) is not None
 
 
-async def carry_out_or_queue_ruling(
-    work: UnitOfWork,
-    carry_out: Callable[[UnitOfWork], Awaitable[str]],
-    requests: list[ConfirmationRequest],
-    ruling: UUID,
-) -> None:
-    """Queue the `requests` instead under the policy `four-eyes`, or if there is an obstacle."""
-    named_after_ruling = [
-        ConfirmationRequest(
-            uuid5(ruling, str(one.application)), one.proposal, one.command, one.recipient, one.requested_by, work.now
+async def queue_ruling(work: UnitOfWork, requests: Iterable[ConfirmationRequest], ruling: UUID) -> None:
+    """Queue the requests under ids that derive from the ruling, so that `was_ruling_handled` finds them."""
+    for one in requests:
+        key = uuid5(ruling, str(one.application))
+        await queue_for_confirmation(
+            work, ConfirmationRequest(key, one.proposal, one.command, one.recipient, one.requested_by, work.now)
         )
-        for one in requests
-    ]
-    must_wait = await has_obstacle(work, carry_out)
-    await run_or_queue(work, carry_out, *named_after_ruling, must_wait=must_wait, is_checked=True)
 
 
 async def has_obstacle(work: UnitOfWork, carry_out: Callable[[UnitOfWork], Awaitable[str]]) -> bool:

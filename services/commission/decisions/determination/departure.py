@@ -5,7 +5,6 @@ from decimal import Decimal
 
 from services.commission.benefits.confirmation.handlers import (
     close_confirmation_request,
-    is_confirmation_required,
     load_confirmation_queue,
     load_confirmation_request,
 )
@@ -22,7 +21,6 @@ from services.commission.benefits.entitlement.eligibility import (
 from services.commission.benefits.entitlement.payee import get_applicant_name
 from services.commission.decisions.determination.commands import GrantApplication
 from services.commission.decisions.determination.refusals import (
-    DepartureCannotBeConfirmed,
     DepartureNeedsReasons,
     LowerSumNotAnnounced,
     SumNotCalculated,
@@ -30,7 +28,7 @@ from services.commission.decisions.determination.refusals import (
 from shared.case.case import Case
 from shared.case.disputes.hearing_guard import (
     find_hearing_of_refusal,
-    load_policies_and_check_if_hearing_required,
+    is_hearing_required,
     require_applicant_heard,
 )
 from shared.case.eligibility import NothingToDepartFrom
@@ -82,8 +80,8 @@ async def accept_grant_or_departure(
     return calculation, Departure(reasons=Personal(person=case.person, text=command.departure), sets_sum=bool(stated))
 
 
-async def require_lower_sum_heard(
-    work: UnitOfWork, case: Case, step: str, command: GrantApplication, calculation: Calculation | None, at: datetime
+def require_lower_sum_heard(
+    case: Case, step: str, command: GrantApplication, calculation: Calculation | None, at: datetime
 ) -> tuple[ObjectionAnswer, ...]:
     """Treat a stated sum below a calculated payment as a refusal of the rest. Return the answers to the objections.
 
@@ -94,23 +92,16 @@ async def require_lower_sum_heard(
         return ()
     if gives.get_benefit(calculation.what).up_to or all(stated >= Decimal(p.sum) for p in calculation.payments):
         return ()
-    is_required = await load_policies_and_check_if_hearing_required(work, case, at)
     if hearing := find_hearing_of_refusal(case, step):
-        return await require_applicant_heard(
-            work, case, step, hearing.intent.ground, at, command.replies, is_required=is_required
-        )
-    if is_required:
+        return require_applicant_heard(case, step, hearing.intent.ground, at, command.replies)
+    if is_hearing_required(case, at):
         raise LowerSumNotAnnounced
     return ()
 
 
 async def queue_departure(work: UnitOfWork, acting: ActorContext, case: Case, gives: Giving | None) -> None:
-    """Under the policy `four-eyes`, keep the benefit's payments back until a second official confirms the departure."""
-    if not await is_confirmation_required(work, case.registered.provider):
-        return
-    if case.procedure.people or pays_by_contract(case.procedure):
-        raise DepartureCannotBeConfirmed
-    if gives and gives.payments:
+    """Keep the payments, or the office's signature on a contract, back until a second official confirms the departure."""
+    if case.procedure.people or pays_by_contract(case.procedure) or (gives and gives.payments):
         await queue_grant(work, case, "departure", get_applicant_name(case), acting.account)
 
 

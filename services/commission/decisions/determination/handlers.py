@@ -65,7 +65,7 @@ from services.commission.decisions.determination.refusals import (
 from services.commission.duties import require_not_barred_from_deciding_case
 from services.commission.sitting.access import load_sitting
 from shared.case.case import Case
-from shared.case.disputes.hearing_guard import load_policies_and_check_if_hearing_required, require_applicant_heard
+from shared.case.disputes.hearing_guard import require_applicant_heard
 from shared.case.disputes.refusal_grounds import require_applicable_refusal_ground
 from shared.case.eligibility import accept_ground_or_departure, calculate_for_refusal
 from shared.case.loading import load_case
@@ -101,13 +101,13 @@ async def grant_application(
     """
     at, case, official = await _begin_official_decision(work, acting, application, command)
     indexation = await load_indexation_queue(work, case.edition.act.code) if case.procedure.is_calculated else None
-    late_payment_escalates = await should_escalate_late_payment(work, case, at)
+    late_payment_escalates = should_escalate_late_payment(case, at)
     proposal = _choose_benefit_to_grant(case, case.procedure.gives, command) if case.procedure.gives else None
     with _adapt_advice_to_successor(case):
         calculation, departure = await accept_grant_or_departure(work, case, command, proposal, at)
         gives = await _grant_benefit(work, case, command, proposal, calculation, at)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND).code
-    answers = await require_lower_sum_heard(work, case, step, command, calculation, at)
+    answers = require_lower_sum_heard(case, step, command, calculation, at)
     await _require_sum_as_expected(work, case, command, gives)
     if departure:
         await queue_departure(work, acting, case, gives)
@@ -180,10 +180,7 @@ async def refuse_application(
     require_applicable_refusal_ground(case, command.ground, at)
     departure = await accept_ground_or_departure(work, case, command.ground, at, command.departure)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
-    is_required = await load_policies_and_check_if_hearing_required(work, case, at)
-    answers = await require_applicant_heard(
-        work, case, step.code, command.ground, at, command.answers, is_required=is_required
-    )
+    answers = require_applicant_heard(case, step.code, command.ground, at, command.answers)
     calculation = await calculate_for_refusal(work, case, at)
     document = build_refusal_document(
         case, OFFICIAL_DECISION_STEP_KIND, command.ground, command.reasons, official, at, issuer.specimens

@@ -57,11 +57,7 @@ class SumNotCalculated(Refused):
     field = "/departure_sum"
 
 
-class DepartureCannotBeConfirmed(Refused):
-    """Under the policy `four-eyes`, a list or a contract cannot depart, because its payment cannot be kept back."""
-
-
 class LowerSumNotAnnounced(Refused):
-    """Under the policy `hearing`, a sum below the calculation refuses the rest, so a refusal must be announced first."""
+    """A sum below the calculation refuses the rest, so a refusal must be announced first."""
 
     field = "/departure_sum"

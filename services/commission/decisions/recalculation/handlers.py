@@ -3,7 +3,6 @@
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.benefits.confirmation.handlers import is_confirmation_required
 from services.commission.benefits.confirmation.unconfirmed_grants import queue_grant, require_grant_confirmed
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import claim_coverage
@@ -50,7 +49,7 @@ router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/determinations/{applicat
 async def recalculate_benefit(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: RecalculateBenefit, issuer: DocumentIssuer
 ) -> str:
-    """Recalculate the benefit, or announce its reduction. The hearing is held whether or not the policy `hearing` is on."""
+    """Recalculate the benefit, or announce its reduction."""
     case, entitlement = await _load_benefit_as_deciding_official(work, acting, application)
     indexation = await load_indexation_queue(work, case.edition.act.code)
     before = entitlement.gives
@@ -117,7 +116,7 @@ async def decide_recalculations(
     change = await apply_recalculation(work, entitlement, changes[-1])
     work.record_integration_event(case.subject, await sign_recalculation(work, issuer, case, change, signature))
     await _update_claims(work, case, entitlement, covered)
-    if lowers_a_payment(before, entitlement.gives) and await is_confirmation_required(work, case.registered.provider):
+    if lowers_a_payment(before, entitlement.gives):
         await queue_grant(work, case, "raise", get_applicant_name(case), acting.account, version)
 
 

@@ -92,7 +92,7 @@ async def _was_reduction_heard(work: UnitOfWork, case: Case, gives: Giving, befo
     hearing = find_open_reduction_hearing(case)
     if not (hearing and hearing.intent.gives) or lowers_a_payment(gives, before, hearing.intent.gives):
         return False
-    if work.now < (end := await require_end_of_hearing(work, case, hearing)):
+    if work.now < (end := require_end_of_hearing(case, hearing)):
         raise refusals.ReductionNotHeardYet(reduce_from=case.format_local_time(end))
     return True
 

@@ -34,7 +34,6 @@ from services.commission.decisions.result.signed_texts import (
 from shared.case.case import Case
 from shared.case.disputes.hearing_guard import require_no_open_hearing_on_decision
 from shared.case.loading import load_case
-from shared.case.policies import Policy, load_policies
 from shared.case.successors import get_contract_sum
 from shared.contracts.commission import ApplicationDecided, ProtocolDrawn
 from shared.contracts.personal import Personal
@@ -102,7 +101,7 @@ async def sign_result_documents(
     at, case = await _begin_result_document_step(work, acting, application, "sign-result", command)
     result = await load_result_documents(work, application)
     acting.require_current_version(result)
-    await _require_second_official(work, case, result, acting.account)
+    _require_second_official(result, acting.account)
     result.sign_documents(acting.account, command.papers, at)
     await issuer.verify_and_record_signature(
         work, case, command.signature, *build_result_texts_to_sign(result.terms, result.reasons.text).values()
@@ -134,19 +133,18 @@ async def register_result_documents(
 async def issue_result_documents(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: IssueResultDocuments
 ) -> str:
-    at, case = await _begin_result_document_step(work, acting, application, "issue", command)
+    at, _ = await _begin_result_document_step(work, acting, application, "issue", command)
     result = await load_result_documents(work, application)
     acting.require_current_version(result)
     if result.signed_by is None:
-        await _require_second_official(work, case, result, acting.account)
+        _require_second_official(result, acting.account)
     result.issue_documents(command.channel, at)
     return _save_result_documents(work, result)
 
 
-async def _require_second_official(work: UnitOfWork, case: Case, result: ResultDocuments, official: UUID) -> None:
-    """Somebody may pay from the paper. So under `four-eyes`, whoever signs or else issues it confirms a typed account."""
-    is_own_entry = result.account_entered_by == official
-    if is_own_entry and (await load_policies(work)).is_on(Policy.FOUR_EYES, case.registered.provider):
+def _require_second_official(result: ResultDocuments, official: UUID) -> None:
+    """Somebody may pay from the paper, so whoever signs or else issues it confirms a typed account."""
+    if result.account_entered_by == official:
         raise AccountNeedsSecondOfficial
 
 
@@ -163,7 +161,7 @@ async def _begin_result_document_step(
     at, case = command.resolve_action_time(work), await load_case(work, application)
     step = case.get_current_step(kind)
     case.require_open_step(step.code, acting.caller, at, work.now)
-    await require_no_open_hearing_on_decision(work, case, step.code)
+    require_no_open_hearing_on_decision(case, step.code, work.now)
     if step.role == Role.SECRETARY:
         await require_secretary_of_deciding_body(work, acting.account, case)
     await acting.set_event_actor_for_procedure_step(work, case, step, at)

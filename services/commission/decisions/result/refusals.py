@@ -12,6 +12,6 @@ class ResultDocumentsChanged(Refused, code="papers-changed"):
 
 
 class AccountNeedsSecondOfficial(Refused):
-    """Under `four-eyes`, the official who typed the applicant's account into the result cannot also release it."""
+    """The official who typed the applicant's account into the result cannot also release it."""
 
     is_temporary = True

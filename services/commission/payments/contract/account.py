@@ -1,13 +1,12 @@
 """Changes the account of a grant by contract, at an executor's command or after a clerk's correction."""
 
-from functools import partial
 from uuid import UUID, uuid4
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest
 from services.commission.benefits.confirmation.handlers import (
     ConfirmingOfficialContext,
     get_confirming_official,
-    run_or_queue,
+    queue_for_confirmation,
 )
 from services.commission.benefits.entitlement.commands import ChooseCashPayment, SetBankAccount
 from services.commission.benefits.entitlement.payment_handlers import authorize_caller_as_executor
@@ -19,7 +18,7 @@ from services.commission.contract.account import (
 )
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.contract.handlers import print_latest_account_if_unsigned
-from services.commission.duties import is_account_barred_from_paying_case, require_not_barred_from_paying_case
+from services.commission.duties import require_not_barred_from_paying_case
 from services.commission.payments.contract.money import find_contract_money, save_contract_money
 from services.commission.payments.contract.refusals import ContractPaysNothingMore
 from shared.case.case import Case
@@ -37,10 +36,10 @@ from shared.tables.iban import parse_iban
 from shared.web.commands import ActorContext
 
 
-async def set_account_or_queue_for_confirmation(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: SetBankAccount, issuer: DocumentIssuer
+async def queue_account_change(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: SetBankAccount
 ) -> str:
-    """Set the account. After a return, entering the same account again confirms it, and the money is ordered again."""
+    """Queue the account. After a return, entering the same account again confirms it, and the money is ordered again."""
     case = await load_case(work, application)
     authorize_caller_as_executor(work, acting, case.registered.provider)
     case.require_not_erased()
@@ -58,9 +57,7 @@ async def set_account_or_queue_for_confirmation(
     change = PaymentDetailsChange(payment=_parse_details(case, command), by=acting.account, happened_at=work.now)
     current = money.account if money else await load_latest_account(work, case)
     if change.payment != current or (money and money.balance.due):
-        request = build_request_to_confirm_account(work, case, change, uuid4())
-        apply = partial(_change_account, case=case, change=change, issuer=issuer)
-        await run_or_queue(work, apply, request, is_checked=True)
+        await queue_for_confirmation(work, build_request_to_confirm_account(work, case, change, uuid4()))
     return case.subject
 
 
@@ -84,7 +81,7 @@ async def apply_confirmed_account(
 
 
 async def when_payment_details_are_corrected_then_change_contract_account(work: UnitOfWork, row: EventRow) -> None:
-    """Apply a clerk's correction, or queue it under `four-eyes` or if `separate-duties` bars the clerk from paying."""
+    """Queue a clerk's correction for a second official."""
     given = ApplicantDetailsGiven.model_validate_json(row.data)
     if (clerk := given.corrected_by) is None or not given.covers_contract:
         return
@@ -95,10 +92,7 @@ async def when_payment_details_are_corrected_then_change_contract_account(work: 
     if await _is_correction_handled_or_outdated(work, case, row):
         return
     change = PaymentDetailsChange(payment=payment, by=clerk, happened_at=work.now, correction=row.id)
-    request = build_request_to_confirm_account(work, case, change, row.id)
-    is_barred = await is_account_barred_from_paying_case(work, case, clerk)
-    apply = partial(_change_account, case=case, change=change, issuer=None)
-    await run_or_queue(work, apply, request, must_wait=is_barred, is_checked=True)
+    await queue_for_confirmation(work, build_request_to_confirm_account(work, case, change, row.id))
 
 
 async def when_account_changes_then_update_contract_money(work: UnitOfWork, row: EventRow) -> None:
@@ -130,12 +124,10 @@ async def _is_correction_handled_or_outdated(work: UnitOfWork, case: Case, row: 
     return await work.find_aggregate(ConfirmationRequest, ConfirmationRequest.create_id(row.id)) is not None
 
 
-async def _change_account(
-    work: UnitOfWork, case: Case, change: PaymentDetailsChange, issuer: DocumentIssuer | None
-) -> None:
-    """Change the account in all cases of the application. Without an `issuer`, a drafted contract keeps its text."""
+async def _change_account(work: UnitOfWork, case: Case, change: PaymentDetailsChange, issuer: DocumentIssuer) -> None:
+    """Change the account in all cases of the application."""
     for changed in await record_account_change(work, case, change):
         if money := await find_contract_money(work, changed):
             await save_contract_money(work, money, money.balance, "account")
-        elif issuer:
+        else:
             await print_latest_account_if_unsigned(work, changed, issuer)

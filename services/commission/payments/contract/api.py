@@ -11,14 +11,13 @@ from services.commission.benefits.entitlement.api import OfficialOrAuditorCaller
 from services.commission.benefits.entitlement.commands import SetBankAccount
 from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.payments.contract import commands, confirmables
-from services.commission.payments.contract.account import set_account_or_queue_for_confirmation
-from services.commission.payments.contract.four_eyes import fill_in_sum_to_write_off, run_or_queue_on_contract
+from services.commission.payments.contract.account import queue_account_change
+from services.commission.payments.contract.four_eyes import fill_in_sum_to_write_off, queue_on_contract
 from services.commission.payments.contract.money import load_contract_money, load_money_of_listed_contracts
 from services.commission.payments.contract.projections import CONTRACT_TASKS_PROJECTION, query_contract_tasks
 from services.commission.payments.contract.schemas import ContractMoneyResponse, build_contract_money_response
 from shared.case.loading import load_case
 from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part
-from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
@@ -79,9 +78,9 @@ async def list_contract_tasks(
     "until it is recorded as paid or returned.",
 )
 async def set_contract_account(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: SetBankAccount, issuer: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: SetBankAccount
 ) -> str:
-    return await set_account_or_queue_for_confirmation(work, acting, application, command, issuer)
+    return await queue_account_change(work, acting, application, command)
 
 
 @router.command(
@@ -93,7 +92,7 @@ async def set_contract_account(
 async def record_contract_payment(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RecordContractPayment
 ) -> str:
-    return await run_or_queue_on_contract(work, acting, confirmables.PAYMENT, application, command)
+    return await queue_on_contract(work, acting, confirmables.PAYMENT, application, command)
 
 
 @router.command(
@@ -105,7 +104,7 @@ async def record_contract_payment(
 async def record_contract_return(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RecordContractReturn
 ) -> str:
-    return await run_or_queue_on_contract(work, acting, confirmables.RETURN, application, command)
+    return await queue_on_contract(work, acting, confirmables.RETURN, application, command)
 
 
 @router.command(
@@ -114,7 +113,7 @@ async def record_contract_return(
 async def record_contract_repayment(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RecordContractRepayment
 ) -> str:
-    return await run_or_queue_on_contract(work, acting, confirmables.REPAYMENT, application, command)
+    return await queue_on_contract(work, acting, confirmables.REPAYMENT, application, command)
 
 
 @router.command(
@@ -124,7 +123,7 @@ async def write_off_contract_debt(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.WriteOffContractDebt
 ) -> str:
     stated = await fill_in_sum_to_write_off(work, application, command)
-    return await run_or_queue_on_contract(work, acting, confirmables.WRITE_OFF, application, stated)
+    return await queue_on_contract(work, acting, confirmables.WRITE_OFF, application, stated)
 
 
 @router.command(
@@ -136,7 +135,7 @@ async def write_off_contract_debt(
 async def reverse_contract_entry(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.ReverseContractEntry
 ) -> str:
-    return await run_or_queue_on_contract(work, acting, confirmables.REVERSAL, application, command)
+    return await queue_on_contract(work, acting, confirmables.REVERSAL, application, command)
 
 
 @router.command(
@@ -148,4 +147,4 @@ async def reverse_contract_entry(
 async def restore_grant(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.RestoreContract
 ) -> str:
-    return await run_or_queue_on_contract(work, acting, confirmables.RESTORATION, application, command)
+    return await queue_on_contract(work, acting, confirmables.RESTORATION, application, command)

@@ -1,11 +1,11 @@
-"""Runs a command on a contract's money at once or, under the policy `four-eyes`, when a second official confirms it."""
+"""Queues a command on a contract's money, and runs it when a second official confirms it."""
 
 from collections.abc import Awaitable, Callable
 from uuid import UUID, uuid4
 
 from services.commission.benefits.confirmation.confirmable import Confirmable
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
-from services.commission.benefits.confirmation.handlers import run_or_queue
+from services.commission.benefits.confirmation.handlers import queue_if_effective
 from services.commission.benefits.confirmation.refusals import ConfirmationOutdated
 from services.commission.contract.account import build_confirmation_request
 from services.commission.payments.contract.commands import WriteOffContractDebt
@@ -16,12 +16,12 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext, Command
 
 
-async def run_or_queue_on_contract[CommandT: Command](
+async def queue_on_contract[CommandT: Command](
     work: UnitOfWork, acting: ActorContext, confirmable: Confirmable[CommandT], application: UUID, command: CommandT
 ) -> str:
     case = await load_case(work, application)
     request = await build_contract_request(work, confirmable, acting.account, case, command)
-    await run_or_queue(work, lambda within: confirmable.run(within, acting, request, command), request)
+    await queue_if_effective(work, lambda within: confirmable.run(within, acting, request, command), request)
     return case.subject
 
 

@@ -3,7 +3,7 @@
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.benefits.confirmation.handlers import run_or_queue
+from services.commission.benefits.confirmation.handlers import queue_if_effective
 from services.commission.payments.demand.commands import LiftDemand
 from services.commission.payments.demand.confirmables import DEMAND_LIFTING, build_lifting_request
 from shared.case.loading import load_case
@@ -24,5 +24,5 @@ router = CommandRouter(prefix=COMMISSION_API_PREFIX, tags=["payments"])
 async def lift_cancelled_demand(work: UnitOfWork, acting: ActorContext, application: UUID, command: LiftDemand) -> str:
     case = await load_case(work, application)
     request = build_lifting_request(work, case, command, acting.account)
-    await run_or_queue(work, lambda within: DEMAND_LIFTING.run(within, acting, request, command), request)
+    await queue_if_effective(work, lambda within: DEMAND_LIFTING.run(within, acting, request, command), request)
     return case.subject

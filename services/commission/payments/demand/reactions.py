@@ -1,9 +1,7 @@
 """Carries out the head's demand, its withdrawal, and a complaint that quashes it."""
 
-from functools import partial
-
-from services.commission.benefits.stop.rulings import carry_out_or_queue_ruling, was_ruling_handled
-from services.commission.payments.demand.balance import apply_demand, lift_demand
+from services.commission.benefits.stop.rulings import queue_ruling, was_ruling_handled
+from services.commission.payments.demand.balance import apply_demand
 from services.commission.payments.demand.commands import LiftDemand
 from services.commission.payments.demand.confirmables import build_lifting_request
 from shared.case.disputes.complaints import find_complaint
@@ -24,7 +22,7 @@ async def when_repayment_is_demanded_then_apply_it(work: UnitOfWork, row: EventR
 
 
 async def when_demand_is_cancelled_then_lift_it(work: UnitOfWork, row: EventRow) -> None:
-    """That waits among the confirmations under the policy `four-eyes`, or if its money has gone."""
+    """That waits for a second official."""
     case = await load_case(work, row.subject or "")
     ruling = case.events[row.id]
     body = ruling.body
@@ -33,6 +31,5 @@ async def when_demand_is_cancelled_then_lift_it(work: UnitOfWork, row: EventRow)
     demand = next((one for one in list_demands_to_lift(case) if one.cancellation is ruling), None)
     if case.is_erased or not (demand and ruling.author) or await was_ruling_handled(work, [case], row.id):
         return
-    lift = partial(lift_demand, application=case.application, demand_id=demand.id, by=ruling.author)
     request = build_lifting_request(work, case, LiftDemand(demand=demand.id), ruling.author)
-    await carry_out_or_queue_ruling(work, lift, [request], row.id)
+    await queue_ruling(work, [request], row.id)

@@ -8,7 +8,6 @@ from dataclasses import replace
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, QueuedRequest
 from services.commission.benefits.confirmation.handlers import (
-    is_confirmation_required,
     load_confirmation_queue,
     load_confirmation_request,
 )
@@ -39,22 +38,16 @@ async def add_confirmation_commands(
     """Add "confirm" and "reject" actions to the caller's available actions (`offers`), and return them all.
 
     One pair is added for each queued command that `concerns_resource` selects, up to a limit. Offers that will need a
-    second official's confirmation get a note that says so. Queued commands are offered even after the policy
-    `four-eyes` is switched off, so that none is lost unnoticed.
+    second official's confirmation get a note that says so.
     """
     commands = list(offers)
     if not any(caller.has_role(role, provider=provider) for role in ROLES_THAT_CONFIRM_QUEUED_COMMANDS):
         return commands
-    if any(c.name in COMMANDS_THAT_MAY_NEED_CONFIRMATION for c in commands) and await is_confirmation_required(
-        work, provider
-    ):
-        mark = {"takes_effect": get_choice_titles(["once-confirmed"], language)["once-confirmed"]}
-        commands = [
-            replace(c, summary_values={**c.summary_values, **mark})
-            if c.name in COMMANDS_THAT_MAY_NEED_CONFIRMATION
-            else c
-            for c in commands
-        ]
+    mark = {"takes_effect": get_choice_titles(["once-confirmed"], language)["once-confirmed"]}
+    commands = [
+        replace(c, summary_values={**c.summary_values, **mark}) if c.name in COMMANDS_THAT_MAY_NEED_CONFIRMATION else c
+        for c in commands
+    ]
     waiting = list(filter(concerns_resource, (await load_confirmation_queue(work, provider)).waiting.values()))
     for entry in waiting[:MAX_REQUESTS_OFFERED_FOR_CONFIRMATION]:
         commands += await offer_confirm_and_reject_commands(

@@ -11,8 +11,6 @@ from uuid import UUID, uuid4
 
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import (
-    close_duplicate_confirmation_requests,
-    is_confirmation_required,
     queue_for_confirmation,
 )
 from services.commission.benefits.confirmation.refusals import DepartureNotConfirmed, RaiseNotConfirmed
@@ -53,35 +51,28 @@ from shared.web.commands import ActorContext
 
 
 async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, command: CreateBankPayList) -> str:
-    """Pay the provider's due entitlements and return the number of the new pay list, or nothing if all is withheld.
+    """Queue a pay list of the provider's due entitlements, and return its number, or nothing if all is withheld.
 
-    Under the policy `four-eyes`, the command is only queued, and the list is created when a second official confirms
-    it. People without usable payment details are left off, and their money stays due. Raises NoPaymentDue or
+    The list is created when a second official confirms it.
+    People without usable payment details are left off, and their money stays due. Raises NoPaymentDue or
     NobodyCanBePaid.
     """
     authorize_caller_as_executor(work, acting, provider)
     today = (await load_payer(work, provider)).today
     draft = await begin_pay_list(work, acting, provider)
-    must_wait = await is_confirmation_required(work, provider)
     versions = {}
     has_lines = False
     async for payment in _iter_due_payments(work, acting, provider, today, command.most):
         versions[payment.entitlement.key] = payment.entitlement.version
         has_lines |= bool(payment.sums)
-        if not must_wait:
-            await draft.add_payment(payment)
     if not versions:
         totals = await projections.query_payment_totals(work.store, provider, today)
         held = totals["unbanked"] + totals["returned"]
         raise NobodyCanBePaid(people=held) if held else NoPaymentDue
     proposal = Proposal(provider=provider, kind="pay-list", target="pay-list", pinned_versions=versions)
     request = ConfirmationRequest(uuid4(), proposal, None, None, acting.account, work.now)
-    if must_wait:
-        await queue_for_confirmation(work, request)
-        return str(draft.number) if has_lines else ""
-    number = await finish_pay_list(draft, acting)
-    await close_duplicate_confirmation_requests(work, request)
-    return number
+    await queue_for_confirmation(work, request)
+    return str(draft.number) if has_lines else ""
 
 
 async def begin_pay_list(work: UnitOfWork, acting: ActorContext, provider: str) -> PayListDraft:

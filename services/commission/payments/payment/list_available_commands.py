@@ -4,7 +4,7 @@ from services.commission.benefits.entitlement.projections import build_warning_o
 from services.commission.benefits.recipient_list.handlers import (
     PAYMENT_STEP_KIND,
     calculate_recipient_list_payment,
-    pay_list_or_queue_for_confirmation,
+    queue_list_payment,
     record_list_payment_returned_by_bank,
 )
 from shared.case.case import Case
@@ -27,7 +27,7 @@ async def offer_recipient_list_commands(work: UnitOfWork, case: Case) -> list[Ca
         return [
             CandidateCommand(
                 "pay-list",
-                pay_list_or_queue_for_confirmation,
+                queue_list_payment,
                 path_params,
                 preset_fields={} if unbanked else {"unbanked": None},
                 required_fields=("unbanked",) if unbanked else (),

@@ -1,7 +1,5 @@
 """A departure or a raise that waits for a second official. It has no command: closing it releases the payments."""
 
-from functools import partial
-
 from services.commission.benefits.confirmation.confirmable import Confirmable, QueuedCommandDetails, rely_on_replacement
 from services.commission.benefits.confirmation.domain import ConfirmationRequest
 from services.commission.benefits.confirmation.refusals import DepartureStillGrants, RaiseStillGrants
@@ -12,7 +10,9 @@ from services.commission.benefits.entitlement.unconfirmed_raises import find_unc
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.money.benefit_texts import describe_benefit
+from shared.case.money.payment_details import pays_by_contract
 from shared.case.money.recalculations import is_recalculation_by_official, list_recalculations
+from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import ApplicationDetermined
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.calculation_summary import summarise_calculation
@@ -35,6 +35,10 @@ async def describe_departure(work: UnitOfWork, case: Case, language: Language) -
     if decision.gives and decision.gives.payments:
         entitlements = (await load_chain(work, case)).entitlements
         values["total"] = (entitlements[-1].gives if entitlements else decision.gives).total
+    elif decision.gives:
+        values["total"] = decision.gives.total
+    elif case.standing_vote and case.standing_vote.sum:
+        values["total"] = case.standing_vote.sum
     return values | {"departure": decision.departure.reasons.text}
 
 
@@ -80,6 +84,16 @@ async def _require_nothing_due(refusal: type[Refused], work: UnitOfWork, request
         raise refusal
 
 
+async def _require_departure_without_effect(work: UnitOfWork, request: ConfirmationRequest) -> None:
+    """A contract or a list still grants while its case runs, and a successor keeps the sum of a cancelled decision."""
+    case = await load_case(work, request.application)
+    if case.procedure.people or pays_by_contract(case.procedure):
+        if not case.progress.ended or find_decision_cancelled_event(case):
+            raise DepartureStillGrants
+    else:
+        await _require_nothing_due(DepartureStillGrants, work, request)
+
+
 async def _require_raise_without_effect(work: UnitOfWork, request: ConfirmationRequest) -> None:
     """A rejection would leave the raise in force, and with it a debt that one official has cancelled alone."""
     await _require_nothing_due(RaiseStillGrants, work, request)
@@ -95,7 +109,7 @@ DEPARTURE = Confirmable[None](
     run=_name_application,
     require_current=rely_on_replacement,
     describe=_describe_queued_departure,
-    require_rejectable=partial(_require_nothing_due, DepartureStillGrants),
+    require_rejectable=_require_departure_without_effect,
 )
 RAISE = Confirmable[None](
     kind="raise",

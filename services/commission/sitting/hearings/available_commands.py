@@ -20,7 +20,7 @@ async def offer_refusal_hearing_commands(
     case = await load_case(work, item.application)
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
     hearing, offers = find_open_hearing_for_current_vote(case), []
-    needs_hearing = await is_hearing_required_before_refusal(work, item, case, work.now)
+    needs_hearing = is_hearing_required_before_refusal(item, case, work.now)
     if needs_hearing and item.ground and hearing is None:
         offers.append(CandidateCommand("announce-vote", handlers.announce_vote, path_params, item=item_id))
     if hearing and hearing.objections:

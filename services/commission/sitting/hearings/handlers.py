@@ -30,7 +30,7 @@ router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/sittings/{sitting}", tag
     "Announce a vote against that was closed without a hearing",
     roles=[Role.SECRETARY],
     description="Notify the applicant that the commission voted to refuse the application, so that they can object.\n\n"
-    "This is needed only for a vote that was closed before the policy `hearing` was switched on. Later "
+    "This is needed only for a vote that an earlier release closed without a hearing. Other "
     "votes are announced automatically.",
 )
 async def announce_vote(
@@ -43,7 +43,7 @@ async def announce_vote(
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     item, case = sitting.get_agenda_item(application), await load_case(work, application)
     case.require_case_not_ended()
-    if not await is_hearing_required_before_refusal(work, item, case, work.now):
+    if not is_hearing_required_before_refusal(item, case, work.now):
         raise HearingNotRequired
     if not item.ground:
         raise ItemsWithoutGround(numbers=case.registered.number)

@@ -26,7 +26,7 @@ from shared.case.disputes.hearing import Hearing, find_latest_hearing
 from shared.case.disputes.hearing_guard import (
     build_intended_refusal_event,
     find_end_of_hearing,
-    load_policies_and_check_if_hearing_required,
+    is_hearing_required,
 )
 from shared.case.eligibility import calculate_for_refusal
 from shared.contracts.commission import ApplicationDecided
@@ -71,7 +71,7 @@ async def issue_preliminary_refusal_decisions(
         item = sitting.items[case.application]
         if (
             item.ground
-            and await is_hearing_required_before_refusal(work, item, case, at)
+            and is_hearing_required_before_refusal(item, case, at)
             and find_open_hearing_for_current_vote(case) is None
         ):
             step, reasons = case.get_current_step("decide").code, (item.reasons and item.reasons.text) or ""
@@ -87,14 +87,14 @@ async def issue_preliminary_refusal_decisions(
         record_refusal_announcement(work, case, intent, file)
 
 
-async def is_hearing_required_before_refusal(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> bool:
+def is_hearing_required_before_refusal(item: AgendaItem, case: Case, at: datetime) -> bool:
     """Return whether the applicant must get a hearing (a chance to object) before this agenda item is finally refused.
 
     `at` is the time at which the refusal would become final. The result is False if the item was not refused.
     """
     if not (item.is_refused and does_commission_make_final_decision(case)):
         return False
-    return not is_sitting_protocol_final(case) and await load_policies_and_check_if_hearing_required(work, case, at)
+    return not is_sitting_protocol_final(case) and is_hearing_required(case, at)
 
 
 def is_protocol_final_once_drafted(case: Case) -> bool:
@@ -120,23 +120,17 @@ def find_open_hearing_for_current_vote(case: Case) -> Hearing | None:
     return hearing if is_same else None
 
 
-async def find_obstacle_to_final_refusal(
-    work: UnitOfWork, item: AgendaItem, case: Case, at: datetime
-) -> RefusalThatBlocksProtocol | None:
+def find_obstacle_to_final_refusal(item: AgendaItem, case: Case, at: datetime) -> RefusalThatBlocksProtocol | None:
     """Return what keeps the refusal of this agenda item from becoming final at the time `at`, or None if nothing does."""
     number, hearing = case.registered.number, find_open_hearing_for_current_vote(case)
     # An earlier release announced refusals without a ground. Naming one would restart a hearing that has begun.
-    if (
-        hearing is None
-        and await is_refusal_ground_missing(work, item, case, at)
-        and not is_sitting_protocol_final(case)
-    ):
+    if hearing is None and is_refusal_ground_missing(item, case, at) and not is_sitting_protocol_final(case):
         return RefusalThatBlocksProtocol(number, "ground")
-    if not await is_hearing_required_before_refusal(work, item, case, at):
+    if not is_hearing_required_before_refusal(item, case, at):
         return None
     if hearing is None:
         return RefusalThatBlocksProtocol(number, "announcement")
-    if (end := await find_end_of_hearing(work, case, hearing)) is None:
+    if (end := find_end_of_hearing(hearing)) is None:
         return RefusalThatBlocksProtocol(number, "delivery")
     if at < end:
         return RefusalThatBlocksProtocol(number, "period", end)
@@ -144,16 +138,14 @@ async def find_obstacle_to_final_refusal(
     return None if is_answered else RefusalThatBlocksProtocol(number, "answer")
 
 
-async def require_refusal_hearings_completed(
-    work: UnitOfWork, sitting: Sitting, cases: Iterable[Case], at: datetime
-) -> None:
+def require_refusal_hearings_completed(sitting: Sitting, cases: Iterable[Case], at: datetime) -> None:
     """Check that every refused applicant has had the required hearing, so that the protocol may become final at `at`.
 
     Call this before saving the sitting.
 
     Raises ItemsWithoutGround, ItemsNotAnnounced, NoticeNotDeliveredYet, ItemsNotHeardYet or ItemsWithUnansweredObjections.
     """
-    found = [await find_obstacle_to_final_refusal(work, sitting.items[case.application], case, at) for case in cases]
+    found = [find_obstacle_to_final_refusal(sitting.items[case.application], case, at) for case in cases]
     held = [refusal for refusal in found if refusal]
     if groundless := [refusal for refusal in held if refusal.obstacle == "ground"]:
         raise ItemsWithoutGround(numbers=_join_case_numbers_for_error(groundless))

@@ -57,7 +57,7 @@ async def load_refused_item_response(
     work: UnitOfWork, sitting: UUID, item: AgendaItem, case: Case, language: Language
 ) -> RefusedItemResponse:
     ground, hearing = find_refusal_ground(case.procedure, item.ground), find_latest_hearing(case)
-    held = await find_obstacle_to_final_refusal(work, item, case, work.now)
+    held = find_obstacle_to_final_refusal(item, case, work.now)
     if hearing and (hearing.intent.sitting != sitting or hearing.state not in ("open", "refused")):
         hearing = None
     return RefusedItemResponse(

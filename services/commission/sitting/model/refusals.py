@@ -276,7 +276,7 @@ class ApproverIsBarred(Refused):
 
 
 class RefusalGroundRequired(Refused):
-    """The commission's refusal cannot be recorded without a legal ground, because the policy `hearing` requires one."""
+    """The commission's refusal cannot be recorded without a legal ground, because the law requires one."""
 
     status = 422
     field = "/ground"

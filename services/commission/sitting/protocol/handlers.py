@@ -54,7 +54,7 @@ async def draft_protocol(
         for case in cases:  # before the documents are stored, where a dry run ends
             await require_caller_not_party_to_case(work, acting.identity, case)
         if any(map(is_protocol_final_once_drafted, cases)):
-            await require_refusal_hearings_completed(work, sitting, cases, at)
+            require_refusal_hearings_completed(sitting, cases, at)
         excluded = get_people_barred_from_signing_protocol(await find_conflicts_of_interest(work, sitting, cases))
         protocol = sitting.prepare_protocol(protocol.number, excluded)
         files = await documents.store_protocol_documents(work, issuer, sitting, protocol, body)

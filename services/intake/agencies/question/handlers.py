@@ -18,7 +18,7 @@ from services.intake.cases.application.handlers import authorize_official, load_
 from services.intake.disputes.hearing.handlers import announce_refusal_by_system
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
-from shared.case.disputes.hearing_guard import load_policies_and_check_if_hearing_required
+from shared.case.disputes.hearing_guard import is_hearing_required
 from shared.case.loading import load_case
 from shared.case.questions import QuestionToAgency, accepts_agency_answers, list_questions_to_agencies
 from shared.case.refusals import UnknownApplication
@@ -143,7 +143,7 @@ async def _refuse_application_if_fee_is_unpaid(
     language = choose_locale(case.corrected_fields.get("applicant.language") or case.registered.applicant.language)
     reasons = load_display_names("answers")["fee-refusal"].render(language, values)
     work.actor = replace(SYSTEM_ACTOR, provider=case.registered.provider)
-    if await load_policies_and_check_if_hearing_required(work, case, work.now):
+    if is_hearing_required(case, work.now):
         await announce_refusal_by_system(work, issuer, case, fee.ground, reasons)
         return
     application = await work.load_aggregate(Application, Application.create_id(case.application))

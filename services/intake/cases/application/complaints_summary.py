@@ -4,8 +4,8 @@ from datetime import date
 
 from pydantic import BaseModel, Field
 
+from services.intake.cases.application.old_notices import load_old_notices
 from shared.case.case import Case
-from shared.case.delivery.guard import is_delivery_required
 from shared.case.disputes.complaints import list_complaints
 from shared.case.disputes.grievances import list_contestable_decisions
 from shared.contracts.complaints import ComplaintSubject
@@ -21,7 +21,7 @@ class ComplaintsSummaryResponse(BaseModel):
 
 async def load_complaints_summary(work: UnitOfWork, case: Case) -> ComplaintsSummaryResponse | None:
     """Return the case's number of complaints and the last days to complain, or None if it has neither."""
-    acts = list_contestable_decisions(case, from_delivery=await is_delivery_required(work, case))
+    acts = list_contestable_decisions(case, await load_old_notices(work, case))
     registered = len(list_complaints(case))
     last_days = {act.about: case.calendar.to_local_date(act.complain_by) for act in reversed(acts) if act.complain_by}
     return ComplaintsSummaryResponse(registered=registered, last_days=last_days) if registered or last_days else None

@@ -96,7 +96,7 @@ async def accept_corrected_documents(
     request, request_event = pending
     case.require_step_time_not_too_early(request.at, at, case.get_step_action(rules.during))
     still_open = find_request_for_corrections(case)
-    until = await find_end_of_time_to_reply(work, still_open) if still_open else request_event.until
+    until = find_end_of_time_to_reply(still_open) if still_open else request_event.until
     if until and at > until:
         raise CorrectionDeadlinePassed(until=case.format_local_time(until), paragraph=rules.paragraph)
     filed = await validate_submitted_documents(work, case, request_event.documents, command.documents)

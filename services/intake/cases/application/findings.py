@@ -4,9 +4,9 @@ from datetime import date
 
 from pydantic import AwareDatetime, BaseModel, Field
 
+from services.intake.cases.application.old_notices import load_old_notices
 from shared.case.case import Case
-from shared.case.delivery.guard import is_delivery_required
-from shared.case.disputes.complaint_period import calculate_complaint_deadline, find_contestable_decision
+from shared.case.disputes.complaint_period import find_contestable_decision
 from shared.case.disputes.grievances import list_contestable_decisions
 from shared.case.disputes.remedies import describe_how_to_complain, describe_remedies_against_refusal, find_refusal
 from shared.case.reports import ReportAttachmentResponse, collect_reports, get_attachment_title, list_report_attachments
@@ -73,10 +73,8 @@ async def load_appeal_options_response(work: UnitOfWork, case: Case, language: L
     if find_decision_cancelled_event(case):
         return None
     decision = find_contestable_decision(case)
-    deadline = calculate_complaint_deadline(case, decision) if decision else None
-    if await is_delivery_required(work, case):
-        grievances = list_contestable_decisions(case, from_delivery=True)
-        deadline = next((one.complain_by for one in grievances if one.about == "decision"), None)
+    grievances = list_contestable_decisions(case, await load_old_notices(work, case))
+    deadline = next((one.complain_by for one in grievances if one.about == "decision"), None)
     texts = describe_remedies_against_refusal(case, refusal) | (
         describe_how_to_complain(case, decision) if decision else {}
     )

@@ -37,7 +37,7 @@ from shared.case import corrections
 from shared.case.case import Case
 from shared.case.delivery.guard import require_time_from_delivery_over
 from shared.case.delivery.requests import find_request_for_corrections
-from shared.case.disputes.hearing_guard import load_policies_and_check_if_hearing_required, require_applicant_heard
+from shared.case.disputes.hearing_guard import require_applicant_heard
 from shared.case.disputes.refusal_grounds import require_applicable_refusal_ground
 from shared.case.eligibility import calculate_for_refusal, require_ground_not_excluded
 from shared.case.entered_answers import accept_answers_of_step
@@ -100,13 +100,10 @@ async def refuse_application(
 ) -> str:
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     step, at, application = await authorize_procedure_step(work, caller, case, "check", command.at)
-    await require_time_from_delivery_over(work, find_request_for_corrections(case), at)
+    require_time_from_delivery_over(find_request_for_corrections(case), at)
     forbid_refusal_if_granted_before_complaint(case)
     require_applicable_refusal_ground(case, command.ground, at)
-    is_required = await load_policies_and_check_if_hearing_required(work, case, at)
-    answers = await require_applicant_heard(
-        work, case, step, command.ground, at, command.answers, is_required=is_required
-    )
+    answers = require_applicant_heard(case, step, command.ground, at, command.answers)
     typed = await accept_answers_of_step(
         work, case, step, command.field_answers, may_be_missing=True, pointer="/field_answers"
     )

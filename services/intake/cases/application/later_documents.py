@@ -68,7 +68,7 @@ async def record_documents_not_submitted(
     role = build_event_actor(caller, *OFFICIAL_ROLES, provider=case.registered.provider).role
     step = case.get_current_step(BRING_DOCUMENTS_STEP_KIND)
     deadline = case.calculate_deadline(case.require_open_step(step.code, None, work.now, work.now))
-    await require_time_from_delivery_over(work, find_request_for_documents(case), work.now)
+    require_time_from_delivery_over(find_request_for_documents(case), work.now)
     if deadline and work.now <= deadline.at:
         raise ApplicantDeadlineNotYetPassed(until=case.format_local_time(deadline.at))
     application = await work.load_aggregate(Application, Application.create_id(case.application))

@@ -6,6 +6,7 @@ from uuid import UUID, uuid5
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.handlers import authorize_applicant_request
+from services.intake.cases.application.old_notices import load_old_notices
 from services.intake.cases.application.schemas import get_corrected_registration_fields
 from services.intake.disputes.complaint import commands, documents, refusals
 from services.intake.disputes.complaint.domain import (
@@ -18,7 +19,6 @@ from services.intake.disputes.complaint.subjects import choose_complaint_subject
 from services.intake.disputes.successor.handlers import cancel_decision, cancel_decision_if_complaint_succeeded
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
-from shared.case.delivery.guard import is_delivery_required
 from shared.case.disputes.complaints import list_complaints
 from shared.case.loading import load_case, require_no_gaps
 from shared.case.successors import find_decision_cancelled_event
@@ -75,7 +75,7 @@ async def file_complaint(
         received_at,
         is_online=channel == "cabinet",
         reduction=command.reduction,
-        from_delivery=await is_delivery_required(work, case),
+        old_notices=await load_old_notices(work, case),
     )
     if not (command.text or command.scans):
         raise refusals.EmptyComplaint

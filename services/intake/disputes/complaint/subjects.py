@@ -22,9 +22,11 @@ Each complaint adds events, which make the case slower to load in every service.
 """
 
 
-def list_contestable_decisions_or_delay(case: Case, at: datetime, *, from_delivery: bool = False) -> list[Grievance]:
+def list_contestable_decisions_or_delay(
+    case: Case, at: datetime, old_notices: Collection[UUID] = ()
+) -> list[Grievance]:
     """Return the decisions, or else the delay, that the applicant can complain about at the time `at`."""
-    decisions = list_contestable_decisions(case, from_delivery=from_delivery)
+    decisions = list_contestable_decisions(case, old_notices)
     acts = [act for act in decisions if act.contested and case.events[act.contested].at <= at]
     return acts or ([Grievance("silence")] if _is_decision_on_application_overdue(case, at) else [])
 
@@ -48,7 +50,7 @@ def choose_complaint_subject(
     *,
     is_online: bool,
     reduction: UUID | None = None,
-    from_delivery: bool = False,
+    old_notices: Collection[UUID] = (),
 ) -> Grievance:
     """Return the decision or delay that a new complaint is about. `about` may be None if there is only one candidate.
 
@@ -60,7 +62,7 @@ def choose_complaint_subject(
     """
     matching = [
         grievance
-        for grievance in list_contestable_decisions_or_delay(case, at, from_delivery=from_delivery)
+        for grievance in list_contestable_decisions_or_delay(case, at, old_notices)
         if about in (None, grievance.about)
     ]
     reductions = [one for one in matching if one.about in REPEATABLE_DECISIONS and reduction in (None, one.contested)]

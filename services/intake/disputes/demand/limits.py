@@ -43,7 +43,7 @@ async def require_breach(work: UnitOfWork, review: ObligationReview | None) -> N
     if review is None or not (review.state == "breached" or review.is_overdue(work.now)):
         raise refusals.ObligationNotBreached
     if review.awaits_report:
-        await require_time_from_delivery_over(work, review.request, work.now)
+        require_time_from_delivery_over(review.request, work.now)
 
 
 def find_days_for_stop(chain: list[Case], review: ObligationReview | None, now: datetime) -> tuple[date, date] | None:

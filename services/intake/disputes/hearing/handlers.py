@@ -50,7 +50,7 @@ async def announce_refusal(
 ) -> str:
     case = await load_current_case(work, acting, application)
     step, _, _ = await authorize_procedure_step(work, acting.caller, case, "check", None)
-    await require_time_from_delivery_over(work, find_request_for_corrections(case), work.now)
+    require_time_from_delivery_over(find_request_for_corrections(case), work.now)
     return await announce_refusal_in_step(work, case, step, command, issuer)
 
 

@@ -71,5 +71,5 @@ def plan_hearing(case: Case, now: datetime, stated_delivery: datetime | None) ->
 
 
 async def require_heard(work: UnitOfWork, case: Case, hearing: RevocationHearing) -> None:
-    if work.now < (end := await require_end_of_hearing(work, case, hearing)):
+    if work.now < (end := require_end_of_hearing(case, hearing)):
         raise refusals.RevocationNotHeardYet(revoke_from=case.format_local_time(end))

@@ -14,7 +14,6 @@ from services.intake.regulations.act.figures import (
     list_reference_amount_codes,
 )
 from services.intake.regulations.act.refusals import LargeChangeOfFigure
-from shared.case.delivery.guard import IS_DELIVERY_REQUESTED
 from shared.case.policies import RECOMMENDED_POLICIES, Policy
 from shared.procedure.act import LegalAct, RegulationEdition
 from shared.procedure.display_names import get_display_names
@@ -125,7 +124,7 @@ def _build_copy_act_for_region_command(
         presets |= {"number": edition.act.number, "adopted": edition.act.adopted.isoformat()}
         presets |= {"registered": None, "registered_as": None}
     # Under `delivery`, a frontend that cannot record a hand-over could not finish its cases.
-    policies = [policy for policy in RECOMMENDED_POLICIES if policy != Policy.DELIVERY or IS_DELIVERY_REQUESTED.get()]
+    policies = list(RECOMMENDED_POLICIES)
     return CandidateCommand(
         "take-over-act",
         handlers.adapt_act_for_region,
