@@ -33,7 +33,6 @@ from reglament.client.client import Answered, Client
 from reglament.demo.driver import ActionMethod
 from reglament.demo.environment import MAX_CACHED_LOGIN_AGE_SECONDS, make_fictional_iban
 from reglament.demo.login import log_in_demo_user
-from reglament.demo.policies import enable_provider_policies
 from reglament.demo.seed_data import LEGAL_ACTS_API_PATH
 from reglament.examples.format import COMMISSION_MEMBER_USERNAMES, ScriptedCaseAction
 from services.intake.regulations.act.archive import pack_act_archive
@@ -288,7 +287,6 @@ async def _prepare_stages(operator: Client) -> dict[str, SharedStage]:
     grant = SharedStage(operator.http, operator, await _publish_grant_act(operator), clock_lock=hardship.clock_lock)
     await grant.prepare_demo_data(START)
     await hardship.find_or_create_deciding_body(COMMISSION_MEMBER_USERNAMES[:MEMBER_COUNT], START)
-    await enable_provider_policies(operator, hardship.provider_code, ["hearing"])
     head = await hardship.get_client("head")
     await head.command(_build_budget_path(hardship), {"amount": BUDGET_TENGE}, method="PUT")
     return {HARDSHIP_PROCEDURE: hardship, GRANT_PROCEDURE: grant}

@@ -1,7 +1,6 @@
 """Helpers for journeys in which it matters which person an official is, and not only which role they hold."""
 
-from collections.abc import AsyncIterator, Iterable
-from contextlib import AbstractAsyncContextManager, asynccontextmanager
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from reglament.client.client import Client
@@ -10,7 +9,6 @@ from reglament.demo.people import DEMO_PASSWORD
 from reglament.demo.seed_data import list_provider_codes
 from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation
 
@@ -59,23 +57,3 @@ async def play_between(case: ExampleCaseDriver, first: str, stop: str | None = N
         await case.perform_action(act)
     if stop:
         await case.stage.move_demo_clock(case.parse_local_time(acts[names.index(stop)].at))
-
-
-def separate_duties(installation: Installation, provider: str) -> AbstractAsyncContextManager[None]:
-    return apply_policy(installation, provider, "separate-duties")
-
-
-@asynccontextmanager
-async def apply_policy(installation: Installation, provider: str, policy: str) -> AsyncIterator[None]:
-    """Switch the policy on, and off again afterwards, because the installation is shared."""
-
-    async def set_policy(on: bool) -> None:
-        path = f"{INTAKE}/providers/{provider}/policies/{policy}"
-        await installation.send_ok(installation.operator, path, {"on": on}, method="PUT")
-        await installation.wait_until_consistent(SUBJECT_ID_OF_POLICY_EVENTS)
-
-    await set_policy(True)
-    try:
-        yield
-    finally:
-        await set_policy(False)

@@ -1,9 +1,8 @@
-"""Drives the hearing of a case in the journeys' shared installation. Its providers always have the policy on."""
+"""Drives the hearing of a case in the journeys' shared installation."""
 
 from dataclasses import dataclass
 from typing import Any
 
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.editions import PublishedEdition
 from tests.journeys.installation import Installation
@@ -12,12 +11,6 @@ from tests.support.law_today import HARDSHIP_ACTS, build_hardship, local_time, p
 
 Json = dict[str, Any]
 REASONS = "Сіз басқа ауданда тіркелгенсіз."
-
-
-async def switch_hearing(installation: Installation, published: PublishedEdition, *, on: bool) -> None:
-    path = f"/api/intake/v1/providers/{published.edition.procedure.provider.code}/policies/hearing"
-    await installation.operator.command(path, {"on": on}, method="PUT")
-    await installation.wait_until_consistent(SUBJECT_ID_OF_POLICY_EVENTS)
 
 
 @dataclass
@@ -80,10 +73,9 @@ async def prepare_heard_case(
     acts: tuple[Json, ...] = HARDSHIP_ACTS,
     step_kind: str = "determine",
 ) -> HeardCase:
-    """Play the acts with the policy on. By default, a hardship case of 2 March 2026 then waits for the head."""
+    """Play the acts. By default, a hardship case of 2 March 2026 then waits for the head."""
     published = published or build_hardship("hearing")
     driver = await prepare_case(installation, published, acts)
-    await switch_hearing(installation, published, on=True)
     await driver.play_all_actions()
     await installation.wait_until_consistent(driver.application)
     return HeardCase(installation, driver, step_kind)

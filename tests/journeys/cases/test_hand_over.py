@@ -10,7 +10,7 @@ from shared.identity.roles import AccountRoleGrant, Role
 from tests.browser.plain_page import PlainPage
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.disputes.short_cases import REGISTRATION
-from tests.support.hearing import REASONS, HeardCase, switch_hearing
+from tests.support.hearing import REASONS, HeardCase
 from tests.support.law_today import build_short_hardship, prepare_case
 
 
@@ -18,7 +18,6 @@ async def announce_to_stranger(installation):
     """Unlike the driver's own way, this never opens the applicant's cabinet."""
     published = build_short_hardship("hand-over")
     driver = await prepare_case(installation, published, (REGISTRATION,))
-    await switch_hearing(installation, published, on=True)
     case = HeardCase(installation, driver, "determine")
     await case.set_clock(REGISTRATION["at"])
     await driver.get_action_method("register")(driver.example_case.acts[0])
@@ -57,7 +56,9 @@ async def print_all_with_one_failing_paper(portal, application):
 async def test_pages_refuse_only_after_the_clerk_has_handed_over(installation):
     told, lost, scripted = [await announce_to_stranger(installation) for _ in range(3)]
     await told.set_clock("2026-03-11 10:00")
-    assert (await scripted.refuse())["code"] == "accepted"  # The policy is off, so a program is not held back.
+    assert (await scripted.refuse())["code"] == "notice-not-delivered-yet"
+    await scripted.reply("waiver", "register", scans=[await scripted.upload_scan()])
+    assert (await scripted.refuse())["code"] == "accepted"
     account = told.driver.stage.accounts["clerk"]  # Their usual token has the offices of other tests too.
     grant = AccountRoleGrant(role=Role.CHANCELLERY, provider=told.driver.stage.provider_code)
     async with (

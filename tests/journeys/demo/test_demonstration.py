@@ -10,7 +10,6 @@ from reglament.demo import playback
 from reglament.demo.people import DEMO_APPLICANT
 from tests.journeys.filing import CABINET, INTAKE, NOTIFICATION, create_registered_application
 from tests.journeys.installation import Installation, Json, parse_karaganda_time
-from tests.journeys.officials import apply_policy
 from tests.support.waiting import eventually
 from tests.support.whole_system import PROCEDURE
 
@@ -49,13 +48,6 @@ class TestDemoLogin:
         await log_in_as(installation, "head")
         for stage in (installation.stage, *installation.stages.values()):
             stage._clients.clear()  # The new passwords have ended the sessions that later tests would reuse.
-
-    async def test_demo_login_works_under_strong_login(self, installation: Installation) -> None:
-        async with apply_policy(installation, installation.stage.provider_code, "strong-login"):
-            installation.stage._clients.clear()  # the policy has ended their sessions
-            session = (await installation.http.post(f"{DEMONSTRATION}/people/clerk/sessions")).json()
-            renewed = await installation.http.post(f"{INTAKE}/sessions/renewals", json={"renewal": session["renewal"]})
-        assert renewed.status_code == 200
 
     async def test_demo_login_for_an_unknown_person_is_refused(self, installation: Installation) -> None:
         answer = await installation.http.post(f"{DEMONSTRATION}/people/king/sessions")

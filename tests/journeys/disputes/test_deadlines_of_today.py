@@ -5,7 +5,6 @@ import pytest
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.filing import NOTIFICATION
 from tests.journeys.installation import Installation
-from tests.journeys.officials import apply_policy
 from tests.support.law_today import HARDSHIP_ACTS, build_hardship, prepare_case
 from tests.support.messages import list_step_messages
 
@@ -32,12 +31,10 @@ async def test_hardship_case_from_the_last_day_to_announce_to_its_payment(instal
         return [task for task in queue["items"] if task["application"] == application]
 
     case_path = f"{NOTIFICATION}/applications/{application}"
-    assert (await read("head", case_path))["refusal_schedule"] is None
-    async with apply_policy(installation, provider, "hearing"):
-        schedule = (await read("head", case_path))["refusal_schedule"]
-        assert (schedule["announce_by"], schedule["announce_by_passed"]) == ("2026-03-10", False)
-        assert [task["refusal_schedule"] for task in await list_tasks("head")] == [schedule]
-        state = await driver.play_all_actions()
+    schedule = (await read("head", case_path))["refusal_schedule"]
+    assert (schedule["announce_by"], schedule["announce_by_passed"]) == ("2026-03-10", False)
+    assert [task["refusal_schedule"] for task in await list_tasks("head")] == [schedule]
+    state = await driver.play_all_actions()
     assert state["given"]["pay_by"]["due"] == "2026-03-17T18:30:00+05:00"
     assert list_step_messages(state)[-1]["text"].endswith("The deadline is 17 March 2026.")
     assert [(t["kind"], t["due"]) for t in await list_tasks("executor")] == [("carry_out", "2026-03-17T18:30:00+05:00")]

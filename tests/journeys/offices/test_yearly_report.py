@@ -14,7 +14,6 @@ from tests.intake.agencies.feed.reading import list_names, read_to_the_end
 from tests.journeys.installation import Installation, Json
 from tests.journeys.other_procedures import StepwiseDriver
 from tests.support.agencies import add_agency
-from tests.support.hearing import switch_hearing
 from tests.support.law_today import build_short_hardship, local_time, prepare_case
 
 REGISTER = "/api/intake/v1/register"
@@ -45,7 +44,6 @@ async def play_case(installation: Installation, provider: str, *acts: Json) -> C
     """Play a new case of a provider that no other test uses, and return the client of that provider's head."""
     published = build_short_hardship(provider)
     driver = await prepare_case(installation, published, acts)
-    await switch_hearing(installation, published, on=True)
     await driver.play_all_actions()
     await installation.wait_until_consistent(driver.application)
     return await driver.stage.get_client("head")
@@ -83,7 +81,6 @@ async def test_disputed_case_is_listed_while_open_and_counts_as_one_application(
     driver = await prepare_case(
         installation, published, (REGISTRATION, *HEARING, *LATE_REFUSAL, COMPLAINT, *SECOND_ROUND)
     )
-    await switch_hearing(installation, published, on=True)
     head = await driver.stage.get_client("head")
     await assert_open_hearing_and_overdue_complaint_are_listed(installation, driver, head, own)
 

@@ -8,7 +8,6 @@ from shared.contracts.canonical import canonical
 from shared.procedure.editions import parse_edition
 from tests.journeys.erasure import erase_applicant, open_path
 from tests.journeys.installation import Installation, Json
-from tests.journeys.officials import apply_policy
 from tests.journeys.successors import COMMISSION, INTAKE, Chain, read_document, send_as_applicant
 from tests.journeys.targeted_assistance import ACTS, FAMILY, INCOMES, enter_poverty_line
 from tests.support.law_today import HARDSHIP_ACTS, prepare_case, take_over_procedure
@@ -60,18 +59,17 @@ async def test_departing_refusal_is_explained_at_every_stage(installation: Insta
 
     path = f"{COMMISSION}/determinations/{chain.application}"
     refusal = {"ground": "above-poverty-line", "reasons": "Табыс жоғары."}
-    async with apply_policy(installation, chain.driver.stage.provider_code, "hearing"):
-        assert "intend-refusal-departing" in await list_commands(chain, COMMISSION, "head")
-        assert await chain.send_refused("head", f"{path}/announcements", **refusal) == "ground-does-not-apply"
-        await chain.send("head", f"{path}/announcements", **refusal, departure=WHY)
-        await enter_poverty_line(chain, "2026-01-01", "38060")
-        page = await read_page(chain, None)
-        assert all(part in page for part in ("141 824", WHY))
-        text, _ = await read_document(chain, COMMISSION, "preliminary-decision")
-        assert all(part in text for part in ("141 824", WHY)), text
-        await send_as_applicant(chain, "hearing/waiver")
-        assert WHY in await read_page(chain, "head", "/refuse-departing")
-        await chain.send("head", f"{path}/refusal", **refusal, departure=WHY)
+    assert "intend-refusal-departing" in await list_commands(chain, COMMISSION, "head")
+    assert await chain.send_refused("head", f"{path}/announcements", **refusal) == "ground-does-not-apply"
+    await chain.send("head", f"{path}/announcements", **refusal, departure=WHY)
+    await enter_poverty_line(chain, "2026-01-01", "38060")
+    page = await read_page(chain, None)
+    assert all(part in page for part in ("141 824", WHY))
+    text, _ = await read_document(chain, COMMISSION, "preliminary-decision")
+    assert all(part in text for part in ("141 824", WHY)), text
+    await send_as_applicant(chain, "hearing/waiver")
+    assert WHY in await read_page(chain, "head", "/refuse-departing")
+    await chain.send("head", f"{path}/refusal", **refusal, departure=WHY)
     assert await list_bases_for_applicant(chain) == []
     await chain.play({"do": "notify", "at": "2026-02-12 11:00"})
     assert await list_bases_for_applicant(chain) == ["decision"]

@@ -1,4 +1,4 @@
-"""Where granted money goes: the applicant's account, people who cannot be paid, and the policy `four-eyes`."""
+"""Where granted money goes: the applicant's account, people who cannot be paid, and the second official."""
 
 from io import BytesIO
 from typing import Any
@@ -13,7 +13,6 @@ from tests.journeys.installation import Installation, Json
 from tests.journeys.officials import (
     HARDSHIP,
     MEMORIAL_DAYS,
-    apply_policy,
     play_between,
     prepare_example_case,
 )
@@ -59,22 +58,21 @@ async def test_one_executor_cannot_pay_a_grant_again_into_another_account(instal
     executor, head = [await case.stage.get_client(name) for name in ("executor", "head")]
     entitlement, own = f"{COMMISSION}/entitlements/{case.application}", make_fictional_iban(case.applicant.number)
     assert await draw_pay_list(installation, case) == [own]
-    async with apply_policy(installation, PROVIDER, "four-eyes"):
-        await executor.command(f"{entitlement}/sent-back", {"month": "2015-12-01", "reason": "Шот жабық"})
-        await executor.command(f"{entitlement}/account", {"iban": OTHER_ACCOUNT}, method="PUT")
-        assert await draw_pay_list(installation, case) == []
-        assert (await executor.get(entitlement))["account"] == own
-        own_offer = next(c for c in await executor.get(f"{entitlement}/commands") if c["name"] == "confirm-request")
-        await installation.send_refused(executor, own_offer["href"], {}, code="second-official-needed", status=409)
-        await installation.send_refused(head, own_offer["href"], {}, code="bank-reference-missing", status=422)
+    await executor.command(f"{entitlement}/sent-back", {"month": "2015-12-01", "reason": "Шот жабық"})
+    await executor.command(f"{entitlement}/account", {"iban": OTHER_ACCOUNT}, method="PUT")
+    assert await draw_pay_list(installation, case) == []
+    assert (await executor.get(entitlement))["account"] == own
+    own_offer = next(c for c in await executor.get(f"{entitlement}/commands") if c["name"] == "confirm-request")
+    await installation.send_refused(executor, own_offer["href"], {}, code="second-official-needed", status=409)
+    await installation.send_refused(head, own_offer["href"], {}, code="bank-reference-missing", status=422)
 
-        assert (await confirm_offered(head, entitlement, reference="№ 17, 08.12.2015"))["Sent to"] == own
-        assert (await confirm_offered(head, entitlement))["New payment details"] == OTHER_ACCOUNT
-        messages = list_step_messages(await read_state(installation, case))
-        table = f"{PAYMENTS}/pay-lists/{(await executor.command(f'{PAYMENTS}/pay-lists', {}))['id']}"
-        assert (await installation.send(executor, table, method="GET")).status_code == 404
-        assert list_step_messages(await read_state(installation, case)) == messages
-        await confirm_offered(head, PAYMENTS)
+    assert (await confirm_offered(head, entitlement, reference="№ 17, 08.12.2015"))["Sent to"] == own
+    assert (await confirm_offered(head, entitlement))["New payment details"] == OTHER_ACCOUNT
+    messages = list_step_messages(await read_state(installation, case))
+    table = f"{PAYMENTS}/pay-lists/{(await executor.command(f'{PAYMENTS}/pay-lists', {}))['id']}"
+    assert (await installation.send(executor, table, method="GET")).status_code == 404
+    assert list_step_messages(await read_state(installation, case)) == messages
+    await confirm_offered(head, PAYMENTS)
     assert await read_accounts(executor, table, case.applicant.number) == [OTHER_ACCOUNT]
     *_, changed, sent = list_step_messages(await read_state(installation, case))
     assert ("ends in 0100" in changed["text"], "ends in 0100" in sent["text"]) == (True, True)
@@ -128,10 +126,9 @@ async def test_corrected_account_needs_a_second_official_like_any_other(installa
     await installation.send_refused(clerk, href, wrong, code="no-bank-account", status=422)
     await clerk.command(href, {"reason": "-", "payment": {"cash": True}})
     assert list_step_messages(await read_state(installation, case))[-1]["template"] == "cash-chosen"
-    async with apply_policy(installation, PROVIDER, "four-eyes"):
-        await clerk.command(href, {"reason": "-", "payment": {"iban": OTHER_ACCOUNT.lower()}})
-        assert (await read_state(installation, case))["payment"]["cash"]
-        await confirm_offered(head, f"{COMMISSION}/applications/{case.application}")
+    await clerk.command(href, {"reason": "-", "payment": {"iban": OTHER_ACCOUNT.lower()}})
+    assert (await read_state(installation, case))["payment"]["cash"]
+    await confirm_offered(head, f"{COMMISSION}/applications/{case.application}")
     payment = (await read_state(installation, case))["payment"]
     assert [change["account_ending"] for change in (*payment["changes"], payment)] == [None, "0100", "0100"]
     stored = await installation.system.nodes["commission"].store.pool.fetch("select data from events")
