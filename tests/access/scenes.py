@@ -11,10 +11,8 @@ import httpx
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.online_filing import fill_draft_application
-from reglament.demo.policies import enable_policies_temporarily
 from reglament.examples.format import ExampleCase, ScriptedCaseAction, parse_local_time
 from reglament.examples.loading import load_example_case
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.agencies import AgencyRight
 from shared.identity.roles import AccountRoleGrant, Role
@@ -206,10 +204,7 @@ async def play_case(
     clients[OTHER_OUTSIDE_AGENCY] = await _add_outside_agency(installation, other_procedure)
     scene = Scene(procedure, {}, clients, markers)
     hooks = {"request": [lambda request: observe(scene, request)] if observe else []}
-    async with (
-        httpx.AsyncClient(base_url=installation.url, timeout=60, event_hooks=hooks) as http,
-        enable_policies_temporarily(installation.operator, driver.stage.provider_code, driver.example_case.policies),
-    ):
+    async with httpx.AsyncClient(base_url=installation.url, timeout=60, event_hooks=hooks) as http:
         operator = Client(http, installation.operator.token)
         driver.stage = replace(driver.stage, http=http, operator=operator, _clients={})
         for act in driver.example_case.acts:
@@ -269,19 +264,13 @@ async def _pay_by_pay_list(installation: Installation, scene: Scene) -> dict[str
 
 
 async def _confirm_bank_account(installation: Installation, scene: Scene) -> str:
-    """Enter `IBAN` under the policy `four-eyes`, and return the id of the request that the head confirmed."""
+    """Enter `IBAN`, and return the id of the request that the head confirmed."""
     executor, provider = scene.clients["executor"], scene.parameters["provider"]
-    policy, payments = f"{INTAKE}/providers/{provider}/policies/four-eyes", f"{COMMISSION}/payments/{provider}"
+    payments = f"{COMMISSION}/payments/{provider}"
     account = f"{COMMISSION}/entitlements/{scene.parameters['application']}/account"
-    await installation.operator.command(policy, {"on": True}, method="PUT")
-    try:
-        await installation.wait_until_consistent(SUBJECT_ID_OF_POLICY_EVENTS)
-        await executor.command(account, {"iban": IBAN}, method="PUT")
-        confirmation = (await executor.get(f"{payments}/confirmations"))["waiting"][-1]["id"]
-        approved = await scene.clients["head"].command(f"{COMMISSION}/confirmations/{confirmation}/approval", {})
-    finally:
-        await installation.operator.command(policy, {"on": False}, method="PUT")
-        await installation.wait_until_consistent(SUBJECT_ID_OF_POLICY_EVENTS)
+    await executor.command(account, {"iban": IBAN}, method="PUT")
+    confirmation = (await executor.get(f"{payments}/confirmations"))["waiting"][-1]["id"]
+    approved = await scene.clients["head"].command(f"{COMMISSION}/confirmations/{confirmation}/approval", {})
     await executor.get(payments, after=approved["after"])
     return str(confirmation)
 
