@@ -15,7 +15,7 @@ from services.notification.delivery.channels import (
     list_channels_worth_waiting_for,
 )
 from services.notification.delivery.papers import find_paper_url
-from services.notification.tracking.notices import Notice, find_lapse_time, list_undelivered_notices
+from services.notification.tracking.notices import Notice, find_lapse_time, list_undelivered_notices, may_hold_debt
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.calendar.today import end_of_day
 from shared.case.case import Case
@@ -65,7 +65,7 @@ def build_undelivered_rows(subject: str, rows: list[EventRow], context: Projecti
             "offices": _list_offices(case, notice),
             "sent_at": notice.trigger.at,
             "recorded_at": next(row.at for row in rows if row.id == notice.trigger.id)
-            if case.progress.ended and not notice.kind.endswith("-hearing")
+            if case.progress.ended and not notice.kind.endswith("-hearing") and not may_hold_debt(case, notice)
             else "infinity",
             "channels": list_channels_worth_waiting_for(case, notice),
             "wait_until": calculate_end_of_wait(case, notice),
@@ -113,7 +113,7 @@ UNDELIVERED_NOTICES_PROJECTION = Projection(
     load_projection_context,
     build_undelivered_rows,
     person_column="person",
-    fold_version=4,
+    fold_version=5,
     find_dependents=find_successors_that_inherit_parties,
     inputs_version=get_all_calendar_data_versions,
     ignores=is_pay_list_confirmation,

@@ -20,6 +20,7 @@ from shared.case.disputes.grievances import list_uncontested_decisions
 from shared.case.disputes.stops import find_stop_for_death
 from shared.case.events import CaseEvent
 from shared.case.money.claims import list_claims, list_open_claims
+from shared.case.money.payment_status import calculate_payment_status, get_granted_benefit
 from shared.case.money.recalculations import get_current_benefit
 from shared.contracts.conversation import MessagePosted
 from shared.contracts.money import PaymentReturnCancelled, RepaymentCancelled
@@ -138,6 +139,25 @@ def _is_debt_collected(case: Case, notice: Notice) -> bool:
     if get_current_benefit(case):
         return notice.id in list_open_claims(case)
     return bool(Decimal((describe_grant_payment(case) or {}).get("owed", 0)))
+
+
+def may_hold_debt(case: Case, notice: Notice) -> bool:
+    """Return True if the collection of a debt may wait for this notice. A successor's decision can cause a debt in an
+    earlier case.
+    """
+    if notice.kind in ("debt", "demand"):
+        return True
+    if notice.kind == "decision":
+        return bool(case.registered.predecessors)
+    return notice.kind in ("stop", "reduction", "revocation") and bool(
+        case.registered.predecessors or _get_owed_sum(case)
+    )
+
+
+def _get_owed_sum(case: Case) -> Decimal:
+    if gives := get_granted_benefit(case):
+        return Decimal(calculate_payment_status(case, gives).owed)
+    return Decimal((describe_grant_payment(case) or {}).get("owed", 0))
 
 
 def find_lapse_time(case: Case, notice: Notice) -> datetime | None:
