@@ -23,7 +23,6 @@ from reglament.operate import (
     installation,
     moving_in,
     parked,
-    policies,
     processes,
 )
 from reglament.output import JsonOutputOption
@@ -57,7 +56,6 @@ _add_help_section(
     account=accounts.app,
     provider=bodies.service_provider_cli_app,
     body=bodies.app,
-    policy=policies.app,
     agency=agencies.app,
 )
 _add_help_section("Installation", installation.app, clock=clock.app, evaluation=evaluations.app)

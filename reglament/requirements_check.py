@@ -18,8 +18,8 @@ from deploy.kafka.agencies import (
 from deploy.kafka.agency_listener import load_agency_listener
 from deploy.postgres import requirements as postgres
 from deploy.requirements import ServerRequirement, check_open_file_limit
+from reglament.amounts_check import check_benefit_amounts
 from reglament.operator_files import find_unused_reference_amounts, validate_operator_files
-from reglament.policies_check import check_policies_and_benefit_amounts
 from reglament.settings import Settings
 from reglament.sms_check import check_sms_gateway
 from reglament.stack.kafka_variables import find_stack_kafka_variables
@@ -58,7 +58,7 @@ async def check_requirements(home: Path) -> list[ServerRequirement]:
             with open_postgres(home) as cluster:
                 requirements += await postgres.check_postgres_requirements(cluster, DATABASES)
                 requirements += await check_backup_programs(cluster)
-                requirements += await check_policies_and_benefit_amounts(cluster)
+                requirements += await check_benefit_amounts(cluster)
         except InstallationHomeUnusable as unusable:
             requirements.append(ServerRequirement("PostgreSQL", "installation", False, str(unusable)))
     if environment.get("KAFKA_BOOTSTRAP"):

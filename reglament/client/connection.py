@@ -7,7 +7,7 @@ import json
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager, suppress
 from datetime import UTC, datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 import httpx
 
@@ -21,10 +21,18 @@ from shared.tls import allow_self_made_certificate_authority
 
 LOGIN = "login.json"
 """Name of the file in the data folder that stores the session of `reglament login`."""
+SECOND_FACTOR_PATH = "/api/intake/v1/second-factor"
 PATIENCE = 30.0
 """Default HTTP timeout, in seconds."""
 NEARLY_OVER = timedelta(minutes=1)
 """An access token is refreshed when it has less than this time left."""
+
+
+class LoginAdvice(NamedTuple):
+    """What the user must be told after a login. There are recovery codes only if it has set up a second factor."""
+
+    recovery_codes: list[str]
+    is_password_weak: bool
 
 
 class NotServing(Exception):
@@ -81,28 +89,47 @@ async def connected(patience: float | None = None) -> AsyncIterator[Client]:
             raise NotServing(f"cannot connect to {url}") from None
 
 
-async def log_in(url: str, number: str, password: str, ask_for_code: Callable[[], str] | None = None) -> None:
+async def log_in(
+    url: str,
+    number: str,
+    password: str,
+    ask_for_code: Callable[[], str] | None = None,
+    ask_to_enrol: Callable[[str], str] | None = None,
+) -> LoginAdvice:
     """Log in to the installation at `url` and save the session in a file that only this user can read.
 
-    `ask_for_code` is called if the account has a second factor. Raises Answered if the API returns an error, or
-    NotServing if it cannot be reached.
+    `ask_for_code` is called if the account has a second factor. If it must get one, `ask_to_enrol` is given the TOTP
+    secret and returns the app's first code. Raises Answered if the API returns an error, or NotServing if it cannot be
+    reached.
     """
     async with opened(url, PATIENCE) as http:
         try:
-            _save_session(url, await _open_session(Client(http), number, password, ask_for_code))
+            session: dict[str, Any] = await _open_session(Client(http), number, password, ask_for_code, ask_to_enrol)
         except httpx.TransportError:
             raise NotServing(f"cannot connect to {url}") from None
+    advice = LoginAdvice(session.pop("recovery_codes", []), session.pop("password_is_weak", False))
+    _save_session(url, session)
+    return advice
 
 
 async def _open_session(
-    client: Client, number: str, password: str, ask_for_code: Callable[[], str] | None
+    client: Client,
+    number: str,
+    password: str,
+    ask_for_code: Callable[[], str] | None,
+    ask_to_enrol: Callable[[str], str] | None,
 ) -> dict[str, str]:
     try:
         return await client.session(number=number, password=password)
     except Answered as error:
-        if error.problem.get("code") != "second-factor-needed" or ask_for_code is None:
-            raise
-        return await client.session("/second-factor", ticket=error.problem["ticket"], code=ask_for_code())
+        problem, ticket = error.problem.get("code"), error.problem.get("ticket", "")
+        if problem == "second-factor-needed" and ask_for_code:
+            return await client.session("/second-factor", ticket=ticket, code=ask_for_code())
+        if problem == "second-factor-not-set-up" and ask_to_enrol:
+            enrolment = await client.command(f"{SECOND_FACTOR_PATH}/enrolments", {"ticket": ticket})
+            confirmation = {"ticket": ticket, "code": ask_to_enrol(enrolment["secret"])}
+            return await client.command(f"{SECOND_FACTOR_PATH}/confirmations", confirmation)
+        raise
 
 
 async def log_out() -> None:

@@ -122,7 +122,7 @@ def reset_second_factor(account: AccountArgument, as_json: JsonOutputOption = Fa
     print_result(
         call_api(lambda client: client.command(f"{ACCOUNTS_PATH}/{account}/second-factor/reset")),
         as_json,
-        lambda _: "Done. The official can set up a new second factor with their password.",
+        lambda _: "Done. The official can set up a new second factor with their password within 7 days.",
     )
 
 

@@ -69,7 +69,7 @@ def stuck(as_json: JsonOutputOption = False) -> None:
 def check(as_json: JsonOutputOption = False) -> None:
     """Check that PostgreSQL, Kafka and this machine meet the requirements. Exit code 1 if they do not.
 
-    Lines marked with `!`, such as policies that are off, are warnings and do not change the exit code.
+    Lines marked with `!`, such as a suspiciously small amount, are warnings and do not change the exit code.
     """
     from reglament.requirements_check import check_requirements
 

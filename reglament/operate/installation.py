@@ -55,19 +55,28 @@ def login(
 ) -> None:
     """Log in to another installation with an IIN or BIN and a password. Later commands go to that installation.
 
-    Also prompts for a code if the account has a second factor.
+    Also prompts for the code of an official's second factor, and sets one up at the first login.
     """
     from reglament.client.connection import log_in
 
     number = typer.prompt("IIN or BIN", err=True)
     password = typer.prompt("Password", hide_input=True, err=True)
-    run_async_or_exit_on_error(
-        log_in(
-            url, number, password, lambda: typer.prompt("Code from the authenticator app, or a recovery code", err=True)
-        ),
-        title=None,
-    )
+    advice = run_async_or_exit_on_error(log_in(url, number, password, _ask_for_code, _ask_to_enrol), title=None)
+    if advice.recovery_codes:
+        heading = "Keep these recovery codes apart from your phone. Each works once, and they are not shown again."
+        typer.echo("\n".join([heading, *advice.recovery_codes]), err=True)
+    if advice.is_password_weak:
+        typer.echo(f"Your password is easy to guess. Choose a new one at {url.rstrip('/')}/account.", err=True)
     print_result({"url": url}, as_json, lambda t: f"Logged in at {t['url']}.")
+
+
+def _ask_for_code() -> str:
+    return str(typer.prompt("Code from the authenticator app, or a recovery code", err=True))
+
+
+def _ask_to_enrol(secret: str) -> str:
+    typer.echo(f"You need a second factor. Type this key into an authenticator app: {secret}", err=True)
+    return str(typer.prompt("Code from the authenticator app", err=True))
 
 
 @app.command()

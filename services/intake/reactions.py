@@ -10,15 +10,12 @@ from services.intake.cases.mistake.removal import when_scan_is_removed_then_dele
 from services.intake.cases.takeover.batches import when_import_changes_then_take_over_next_batch
 from services.intake.disputes.successor.handlers import cancel_decision_if_complaint_succeeded
 from services.intake.identity.account.sheet_recipients import when_a_sheet_is_sent_then_name_its_recipients
-from services.intake.identity.account.strong_login.reactions import (
-    when_strong_login_is_switched_on_then_end_password_sessions,
-)
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests, get_events_that_trigger_withdrawal_check
 from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.conversation import DocumentRemoved
 from shared.contracts.disclosures import NamesDisclosed, PaymentOrderRead
-from shared.contracts.intake import ApplicantErased, PolicySet
+from shared.contracts.intake import ApplicantErased
 from shared.contracts.scoring import SheetSent
 from shared.contracts.takeover import ImportChanged
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -51,7 +48,6 @@ REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     NamesDisclosed.name(): when_names_are_disclosed_then_tell_of_earlier_erasures,
     PaymentOrderRead.name(): when_an_order_is_read_then_log_the_reading,
     DocumentRemoved.name(): when_scan_is_removed_then_delete_unused_file,
-    PolicySet.name(): when_strong_login_is_switched_on_then_end_password_sessions,
     ImportChanged.name(): when_import_changes_then_take_over_next_batch,
     SheetSent.name(): when_a_sheet_is_sent_then_name_its_recipients,
 }

@@ -3172,26 +3172,6 @@ class AccountSelectOption(TypedDict):
 
 
 @final
-class PolicySwitchedOffResponse(TypedDict):
-    at: str
-    by: Official | None
-    is_recent: bool
-
-
-@final
-class ProviderPolicyResponse(TypedDict):
-    provider: str
-    provider_title: str
-    is_provider_active: bool
-    name: Literal["four-eyes", "separate-duties", "strong-login", "complete-contracts", "hearing", "delivery", "budget-by-payment-year"]
-    title: str
-    effect: str
-    is_recommended: bool
-    on: bool
-    switched_off: PolicySwitchedOffResponse | None
-
-
-@final
 class StaffPositionResponse(TypedDict):
     role: Literal["applicant", "representative", "chancellery", "head", "executor", "institute-head", "institute-expert", "secretary", "member", "chair", "financial-agency", "site-commission", "district-department", "registry-officer", "evaluator", "evaluated-body", "reporter", "operator", "auditor", "system", "agency", "payer"]
     role_name: str
@@ -5473,6 +5453,7 @@ class EnrolledSessionResponse(TypedDict):
     account: str
     renewal: str
     device: str | None
+    password_is_weak: bool
     recovery_codes: list[str]
 
 
@@ -5490,6 +5471,7 @@ class SessionTokensResponse(TypedDict):
     account: str
     renewal: str
     device: str | None
+    password_is_weak: bool
 
 
 @final
@@ -5738,8 +5720,6 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/intake/v1/officials/names"], /, *, account: QueryValue) -> list[Official]: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/people"], /, *, role: QueryValue, provider: QueryValue) -> list[AccountSelectOption]: ...
-        @overload
-        async def read(self, route: Literal["/api/intake/v1/policies"], /) -> list[ProviderPolicyResponse]: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/posts"], /) -> list[StaffPositionResponse]: ...
         @overload

@@ -6,12 +6,12 @@ sets a new password. The installation code creates the first operator.
 
 from collections.abc import Mapping
 
-from starlette.responses import RedirectResponse, Response
+from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
-from services.portal.identity.second_factor import SETTINGS_PAGE_PATH, begin_enrolment
+from services.portal.identity.second_factor import SETTINGS_PAGE_PATH
 from services.portal.login import log_in
-from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalRequestContext
+from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 from shared.texts.pasted import remove_separators_from_pasted_number
 
 ACCOUNTS_PATH = f"{INTAKE_API_PATH}/accounts"
@@ -33,18 +33,7 @@ async def create_first_operator_page(visit: PortalRequestContext) -> Response:
         return visit.redirect(SETTINGS_PAGE_PATH)
     path = f"{INTAKE_API_PATH}/installation/operator"
     fields = {"code": "installation-code", "number": "number", "name": "name"}
-    return await _handle_one_time_code_form(visit, path, "first-operator", fields, _log_in_and_offer_second_factor)
-
-
-async def _log_in_and_offer_second_factor(visit: PortalRequestContext) -> Response:
-    """The first act switches on `strong-login`, which would end a session that has only a password behind it.
-
-    The session starts first, so an operator who leaves the set-up stays logged in, and the password still works.
-    """
-    response = await log_in(visit)
-    if not isinstance(response, RedirectResponse):
-        return response
-    return await begin_enrolment(visit, {"password": (await visit.read_form())["password"]}, to="/")
+    return await _handle_one_time_code_form(visit, path, "first-operator", fields)
 
 
 async def is_new_installation(visit: PortalRequestContext) -> bool:
@@ -59,9 +48,9 @@ async def is_new_installation(visit: PortalRequestContext) -> bool:
 
 
 async def _handle_one_time_code_form(
-    visit: PortalRequestContext, path: str, title: str, fields: Mapping[str, str], enter: PageHandler = log_in
+    visit: PortalRequestContext, path: str, title: str, fields: Mapping[str, str]
 ) -> Response:
-    """Show or submit a form with `fields` and a new password. On success, `enter` logs the user in."""
+    """Show or submit a form with `fields` and a new password. On success, log the user in."""
     if visit.request.method != "POST":
         onward = {"to": visit.request.query_params.get("to", "/")}
         return visit.render_page("with_code.html", title=title, lines=fields, given=onward)
@@ -76,7 +65,7 @@ async def _handle_one_time_code_form(
         return visit.render_page(
             "with_code.html", problem.status, title=title, lines=fields, given=values, problem=details
         )
-    return await enter(visit)
+    return await log_in(visit)
 
 
 async def issue_password_reset_code(visit: PortalRequestContext) -> Response:

@@ -34,6 +34,7 @@ LOCAL_PATH_PATTERN = re.compile(r"/(?![/\\])[^\s\\]*")
 DEVICE_TOKEN_PATTERN = re.compile(r"[0-9a-f.]{1,300}")
 """Matches a well-formed device cookie. Another site on this host may set a cookie of that name, which must not break login."""
 LOGIN_FORM_FIELDS = ("to", "number", "password", "text", "signature", "step", "ticket", "code")
+WEAK_PASSWORD_PAGE_PATH = "/account?weak-password=yes"  # noqa: S105 - no password
 SECOND_FACTOR_STEP_BY_ERROR_CODE = {"second-factor-needed": "code", "second-factor-not-set-up": "enrol"}
 SECOND_FACTOR_STEPS = tuple(SECOND_FACTOR_STEP_BY_ERROR_CODE.values())
 
@@ -53,6 +54,8 @@ async def log_in(visit: PortalRequestContext) -> Response:
         except ApiError as problem:
             return await _render_refused_login(visit, problem, form, saved_input)
         await _start_session_on_this_device(visit, tokens)
+        if tokens.get("password_is_weak") and not saved_input:
+            form["to"] = WEAK_PASSWORD_PAGE_PATH
         if codes := tokens.get("recovery_codes"):
             page = "identity/second_factor/recovery_codes.html"
             return visit.render_page(page, recovery_codes=codes, to=form["to"], kept=saved_input)

@@ -172,11 +172,10 @@ class FigureSet(PublicFact):
 
 
 class PolicySet(PublicFact):
-    """The operator switched a policy on or off for a service provider.
+    """The operator of release 1.3 or earlier switched a policy on or off for a service provider.
 
-    The event's `subject` is `policies`. `policy` is a name such as `four-eyes`; later releases may add others. A policy
-    that was never set is off. `notify` holds the accounts of the provider's heads and of the auditors if the policy
-    went off.
+    It is no longer published, because the policies' rules now always apply. The event's `subject` is `policies`.
+    `policy` is a name such as `four-eyes`. `notify` holds the accounts that were told of a policy that went off.
     """
 
     provider: str

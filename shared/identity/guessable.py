@@ -62,9 +62,3 @@ def _is_id_or_phone_number_or_date(password: str) -> bool:
     if re.fullmatch("[0-9]{12}", digits):
         return compute_check_digit(digits[:11]) == int(digits[11])
     return bool(PHONE_OR_DATE_PATTERN.fullmatch(digits))
-
-
-def reject_guessable_password(password: str, field: str = "/password") -> None:
-    """Raise PasswordGuessable for the given field if the password is easy to guess."""
-    if is_password_guessable(password):
-        raise PasswordGuessable().attach_to_field(field)

@@ -1,4 +1,4 @@
-"""Accounts, logins, policies and absences."""
+"""Accounts, logins and absences."""
 
 from services.intake.identity.absence import api as absence_api
 from services.intake.identity.absence import domain as absence_domain
@@ -13,8 +13,6 @@ from services.intake.identity.account.security_entries import record_account_sec
 from services.intake.identity.account.strong_login import api as strong_login_api
 from services.intake.identity.account.strong_login import domain as strong_login_domain
 from services.intake.identity.account.strong_login.publish import record_second_factor_security_entry
-from services.intake.identity.policy import api as policy_api
-from services.intake.identity.policy import handlers as policy_handlers
 from shared.web.area import Area
 
 AREA = Area(
@@ -26,8 +24,6 @@ AREA = Area(
         strong_login_api.router,
         absence_api.router,
         absence_handlers.router,
-        policy_api.router,
-        policy_handlers.router,
     ),
     event_classes=(
         account_domain.EVENT_CLASSES_BY_STORED_NAME,

@@ -48,7 +48,7 @@ create table {table}(
   position bigint not null,
   traceparent text,
   edition text not null,
-  refusal_schedule text, -- JSON; apart from the state, because only officials read it, and only under a policy
+  refusal_schedule text, -- JSON; apart from the state, because only officials read it
   summary_length int not null, -- how many characters at the start of the state hold SUMMARY_FIELDS
   state text storage external not null, -- JSON as document.py makes it, form 3
   messages text storage external not null

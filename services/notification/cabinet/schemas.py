@@ -462,7 +462,7 @@ class ApplicationStateForOfficialResponse(ApplicationStateResponse):
 
     executor: Official | None = Field(description="The assigned executor, or else the last one who acted")
     withheld: bool = Field(description="The fields about people are empty, because the caller is only an operator")
-    refusal_schedule: RefusalScheduleResponse | None = Field(None, description="Only under the policy `hearing`")
+    refusal_schedule: RefusalScheduleResponse | None = Field(None, description="If a refusal needs a hearing")
     active_services: list[str] = Field(
         [], description="The services that may have commands that are due", examples=[["intake", "notification"]]
     )

@@ -1,8 +1,4 @@
-"""Calculates the dates of the hearing before a refusal: by when to announce the refusal, and from when it may be made.
-
-Read models store these dates even if the provider's `hearing` policy is off. The policy is applied when the dates are
-read, so switching it affects every running case at once and needs no rebuild.
-"""
+"""Calculates the dates of the hearing before a refusal: by when to announce the refusal, and from when it may be made."""
 
 from datetime import date, datetime, timedelta
 from typing import Any
@@ -14,7 +10,6 @@ from shared.case.deadlines.limits import OVERALL_TIME_LIMIT_CODE, find_deadline_
 from shared.case.disputes.hearing import AnyHearing, find_latest_hearing
 from shared.case.disputes.hearing_periods import calculate_last_day_to_announce_refusal
 from shared.case.events import CaseEvent
-from shared.case.policies import Policy, PolicySettings
 from shared.case.progress import is_step_unreachable
 from shared.case.refusing_steps import list_steps_that_finalise_refusal
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
@@ -115,11 +110,8 @@ def list_hearing_replies(case: Case) -> list[CaseEvent]:
     return [event for event in events if isinstance(event.body, ApplicantObjected | HearingWaived)]
 
 
-def build_refusal_schedule_response(
-    stored: dict[str, Any] | None, policies: PolicySettings, provider: str, now: datetime
-) -> RefusalScheduleResponse | None:
-    """Return the response for a case's stored hearing dates, or None if the provider's `hearing` policy is off."""
-    if stored is None or not policies.is_on(Policy.HEARING, provider):
+def build_refusal_schedule_response(stored: dict[str, Any] | None, now: datetime) -> RefusalScheduleResponse | None:
+    if stored is None:
         return None
     schedule = RefusalScheduleResponse.model_validate(stored)
     if schedule.announce_by and schedule.refusal_due:

@@ -20,7 +20,6 @@ from services.notification.queues.projections import (
 from services.notification.queues.schemas import CurrentTasksPage
 from shared.case.holding_grounds import GroundFacts, calculate_holding_grounds
 from shared.case.people.parties import load_ids_that_make_official_a_party
-from shared.case.policies import load_policies
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -127,10 +126,10 @@ async def _load_sitting_schedules(work: UnitOfWork, caller: Caller) -> dict[UUID
         caller.account, caller.grants, (), party_keys, ROLES_THAT_PLAN_SITTINGS, at_sitting=(True,)
     )
     rows = await fetch_open_tasks(work.store.pool, scope, FIRST_PAGE_KEY, END_OF_TIME, work.now, MAX_TASKS_TO_COUNT)
-    policies, schedules = await load_policies(work), {}
+    schedules = {}
     for row in rows:
         stored = from_json(row["shown"]).get("refusal_schedule")
-        schedule = build_refusal_schedule_response(stored, policies, row["provider"], work.now)
+        schedule = build_refusal_schedule_response(stored, work.now)
         if schedule and _is_schedule_shown(row, work.now, can_refuse=True):
             schedules[UUID(row["subject"])] = schedule
     return schedules

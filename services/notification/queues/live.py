@@ -78,7 +78,7 @@ class WorkQueueWatcher:
             return None
         if self.hello.only:
             current = WebSocketVersionMessage(latest=format_queue_version(version)).model_dump_json()
-        else:  # Also before a heartbeat, because the page holds names and policies that the version does not cover.
+        else:  # Also before a heartbeat, because the page holds names that the version does not cover.
             work, language = await self.queues.node.begin_unit_of_work(), self.hello.language or self.caller.language
             page = await build_tasks_page(work, await fetch_task_list(work, self.caller), language)
             current = page.model_dump_json()

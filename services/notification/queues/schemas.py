@@ -15,7 +15,6 @@ from services.notification.deadline.refusal_schedule import RefusalScheduleRespo
 from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID
 from shared.case.deadlines.outcome_deadlines import StepOutcomeDeadline
 from shared.case.people.officials import Official, load_names_of_officials
-from shared.case.policies import PolicySettings, load_policies
 from shared.contracts.schema_names import published_as
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -81,7 +80,7 @@ class WorkQueueTaskResponse(BaseModel):
     why: list[str] = Field(default_factory=list, description="Explains a task or a deadline that belongs to no step")
     complaint: TaskComplaintReference | None = None
     held: bool = Field(False, description="The payment waits for the recipient's account, so it cannot be overdue")
-    refusal_schedule: RefusalScheduleResponse | None = Field(None, description="Only under the policy `hearing`")
+    refusal_schedule: RefusalScheduleResponse | None = Field(None, description="If a refusal needs a hearing")
     revocation_schedule: RefusalScheduleResponse | None = Field(None, description="Set for `decide_revocation`")
 
 
@@ -136,15 +135,12 @@ async def build_task_responses(
     work: UnitOfWork, rows: Sequence[EventRow], language: Language, *, with_names: bool = False
 ) -> list[WorkQueueTaskResponse]:
     tasks = [from_json(row["shown"]) for row in rows]
-    policies = await load_policies(work) if any(task.get("refusal_schedule") for task in tasks) else PolicySettings({})
     holders = await load_names_of_officials(work, {row["holder"] for row in rows} - {UNASSIGNED_ACCOUNT_ID})
     return [
         WorkQueueTaskResponse.model_validate(
             {
                 **LocalisedValueRenderer(language, ZoneInfo(task.get("zone", "UTC"))).render(task),
-                "refusal_schedule": build_refusal_schedule_response(
-                    task.get("refusal_schedule"), policies, row["provider"], work.now
-                ),
+                "refusal_schedule": build_refusal_schedule_response(task.get("refusal_schedule"), work.now),
                 "applicant": row["applicant"] if with_names else None,
                 "address": row["address"] if with_names else None,
                 "overdue": bool(row["due"] and row["due"] < work.now),

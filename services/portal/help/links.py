@@ -115,7 +115,6 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/acts*": {ANY_ROLE: "operator#acts"},
     "/people*": {"operator": "operator#people"},
     "/bodies*": {ANY_ROLE: "operator#bodies"},
-    "/policies": {ANY_ROLE: "operator#policies"},
     "/agencies*": {ANY_ROLE: "operator#agencies"},
     "/new-agency": {ANY_ROLE: "operator#agencies"},
 }

@@ -72,6 +72,7 @@ async def _render_account(
         sessions=sessions,
         security=security,
         problem=visit.describe_error(problem) if problem and not is_stale else None,
+        is_password_weak="weak-password" in visit.request.query_params,
         given=merge_texts(given, changed),
         contact_seal=visit.signer.sign(visit.account_id, present),
     )

@@ -41,13 +41,8 @@ async def _change_second_factor(visit: PortalRequestContext, change: str | None,
     if change == "recovery-codes":
         codes = await visit.api.post("/api/intake/v1/accounts/me/second-factor/recovery-codes", json=proof)
         return visit.render_page("identity/second_factor/recovery_codes.html", to=SETTINGS_PAGE_PATH, **codes)
-    return await begin_enrolment(visit, proof, to=SETTINGS_PAGE_PATH)
-
-
-async def begin_enrolment(visit: PortalRequestContext, proof: dict[str, str], to: str) -> Response:
-    """Show the set-up to an official who is logged in. `proof` is the password, and a code if there is a factor already."""
     issued = await visit.api.post("/api/intake/v1/accounts/me/second-factor/tickets", json=proof)
-    return await render_second_factor_step(visit, "enrol", issued["ticket"], to=to)
+    return await render_second_factor_step(visit, "enrol", issued["ticket"], to=SETTINGS_PAGE_PATH)
 
 
 async def _render_settings(visit: PortalRequestContext, problem: ApiError | None = None) -> Response:

@@ -41,6 +41,10 @@ factor-without-password:
   kk: Сізде құпиясөз жоқ, сіз тек ЭЦҚ арқылы кіресіз. Ол үшін екінші фактор қажет емес.
   ru: У вас нет пароля, вы входите только с ЭЦП. Второй фактор для этого не нужен.
   en: You have no password and log in only by certificate, which needs no second factor.
+password-is-weak:
+  kk: Құпиясөзіңізді табу оңай. Қазір жаңасын таңдаңыз.
+  ru: Ваш пароль легко подобрать. Выберите новый сейчас.
+  en: Your password is easy to guess. Choose a new one now.
 factor-prove:
   kk: Өзгерту үшін бұл сіз екеніңізді растаңыз.
   ru: Чтобы внести изменение, подтвердите, что это вы.
@@ -70,11 +74,6 @@ factor-type-key: {kk: "Немесе қолданбаға мына кілтті �
 factor-open-app: {kk: "Осы телефондағы қолданбада ашу", ru: "Открыть в приложении на этом телефоне", en: "Open in the app on this phone"}
 factor-first-code: {kk: "Қолданба көрсеткен алты цифрды енгізіңіз", ru: "Введите шесть цифр из приложения", en: "Enter the six digits that the app shows"}
 factor-confirm: {kk: "Растау", ru: "Подтвердить", en: "Confirm"}
-factor-later: {kk: "Кейінірек", ru: "Позже", en: "Later"}
-factor-needed-after-publishing:
-  kk: Күшейтілген кіру қосылады, ал сізде екінші фактор жоқ. Құпиясөзбен кірген болсаңыз, акт жарияланған соң жүйе қайта кіріп, екінші факторды қосуды сұрайды.
-  ru: Включится усиленный вход, а у вас нет второго фактора. Если вы вошли по паролю, после публикации акта система попросит войти снова и подключить его.
-  en: This switches on the strong login, and you have no second factor. If you logged in by password, you must log in again and set one up once the act is published.
 recovery-codes: {kk: "Резервтік кодтар", ru: "Резервные коды", en: "Recovery codes"}
 recovery-codes-how:
   kk: Бұл кодтар енді көрсетілмейді. Оларды басып шығарып немесе жазып алып, телефоннан бөлек сақтаңыз. Әр код қолданбадағы кодтың орнына бір рет жарайды. Бұрынғы резервтік кодтарыңыз болса, олар енді жарамсыз.

@@ -326,30 +326,6 @@ statistics-method-privacy:
 statistics-as-of: {kk: "Деректер сағат сайын жаңарады. Соңғы есептеу: {0}.", ru: "Данные обновляются раз в час. Последний подсчёт: {0}.", en: "The figures are updated hourly. Last counted: {0}."}
 
 # Texts of the pages for operators and auditors.
-policies: {kk: "Бақылау ережелері", ru: "Правила контроля", en: "Policies"}
-policies-how:
-  kk: Ереже бірден, соның ішінде жүріп жатқан істерге де қолданылады. Ереже өшірілсе, бұл туралы басшы мен аудиторға хабарланады.
-  ru: Правило действует сразу, в том числе в уже начатых делах. Если правило выключить, об этом узнают руководитель и аудитор.
-  en: A policy applies at once, also to cases in progress. If you switch one off, the provider's head and the auditor are told.
-policies-about:
-  kk: Әр көрсетілетін қызметті берушіде қай қатаң ережелер қосылған.
-  ru: Какие строгие правила включены у каждого услугодателя.
-  en: Which stricter rules are on at each service provider.
-policies-off-here: {kk: "Өшірулі: {0}", ru: "Выключено: {0}", en: "Off: {0}"}
-policies-read-only: {kk: "Ережелерді оператор қосады және өшіреді.", ru: "Правила включает и выключает оператор.", en: "The operator switches policies on and off."}
-policies-of-ended-acts: {kk: "Актілерінің күші жойылған көрсетілетін қызметті берушілер", ru: "Услугодатели, чьи акты утратили силу", en: "Providers whose acts have expired"}
-policies-for-new-act: {kk: "Акт жаңа болса, мына бақылау ережелерін қосу", ru: "Если акт новый, включить правила контроля", en: "If the act is new, switch on these policies"}
-policies-that-are-off: {kk: "Өшірілген бақылау ережелері", ru: "Выключенные правила контроля", en: "Policies that are off"}
-policies-were-switched-off: {kk: "Бақылау ережесі өшірілген болатын", ru: "Правило контроля было выключено", en: "A policy was switched off"}
-policy-on: {kk: "қосулы", ru: "включено", en: "on"}
-policy-off: {kk: "өшірулі", ru: "выключено", en: "off"}
-policy-on-again: {kk: "қайта қосылды", ru: "снова включено", en: "on again"}
-policy-last-off: {kk: "Соңғы рет өшірілген: {}, {}.", ru: "Последнее выключение: {}, {}.", en: "Last switched off: {}, {}."}
-policy-off-on-server: {kk: "сервердің пәрмен жолынан", ru: "из командной строки сервера", en: "from the server's command line"}
-policy-switched-on: {kk: "ереже қосылды", ru: "правило включено", en: "the policy is on"}
-policy-switched-off: {kk: "ереже өшірілді", ru: "правило выключено", en: "the policy is off"}
-switch-on: {kk: "Қосу", ru: "Включить", en: "Switch on"}
-switch-off: {kk: "Өшіру", ru: "Выключить", en: "Switch off"}
 staff: {kk: "Адамдар", ru: "Люди", en: "People"}
 bodies: {kk: "Комиссиялар", ru: "Комиссии", en: "Commissions"}
 name-or-number: {kk: "Аты-жөні немесе ЖСН", ru: "Имя или ИИН", en: "Name or IIN"}

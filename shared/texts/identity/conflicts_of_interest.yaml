@@ -90,9 +90,9 @@ problems:
       ru: Нельзя выдать роль или место в органе самому себе
       en: You cannot give yourself a role or a seat
     fix:
-      kk: Міндеттерді бөлу ережесі қосылған. Басқа оператордан сұраңыз. Жалғыз оператор болсаңыз, алдымен екінші операторды тағайындаңыз.
-      ru: Включено разделение обязанностей. Попросите другого оператора. Если вы единственный оператор, сначала назначьте второго.
-      en: Separation of duties is on. Ask another operator. If you are the only operator, appoint a second one first.
+      kk: Басқа оператордан сұраңыз. Жалғыз оператор болсаңыз, алдымен екінші операторды тағайындаңыз.
+      ru: Попросите другого оператора. Если вы единственный оператор, сначала назначьте второго.
+      en: Ask another operator. If you are the only operator, appoint a second one first.
   body-too-small:
     title:
       kk: Органда дауыс беретін мүшелер жеткіліксіз болады

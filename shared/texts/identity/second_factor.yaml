@@ -2,9 +2,9 @@ commands:
   reset-second-factor:
     title: {kk: "Екінші факторды өшіру", ru: "Сбросить второй фактор", en: "Reset the second factor"}
     effect:
-      kk: Алдымен сұрап тұрған адамның өзі екеніне көз жеткізіңіз. Қолданбадағы кодтары мен резервтік кодтары жарамсыз болады, барлық сеанстары аяқталады. Жаңа қолданбаны оның құпиясөзін білетін адам қоса алады.
-      ru: Сначала убедитесь, что просит сам человек. Коды из его приложения и резервные коды перестанут действовать, все сеансы завершатся. Подключить новое приложение сможет тот, кто знает его пароль.
-      en: First make sure that the request comes from this person. Their app's codes and their recovery codes stop working, and all their sessions end. Whoever knows their password can then set up a new app.
+      kk: Алдымен сұрап тұрған адамның өзі екеніне көз жеткізіңіз. Қолданбадағы кодтары мен резервтік кодтары жарамсыз болады, барлық сеанстары аяқталады. Жаңа қолданбаны оның құпиясөзін білетін адам 7 күн ішінде қоса алады.
+      ru: Сначала убедитесь, что просит сам человек. Коды из его приложения и резервные коды перестанут действовать, все сеансы завершатся. Подключить новое приложение в течение 7 дней сможет тот, кто знает его пароль.
+      en: First make sure that the request comes from this person. Their app's codes and their recovery codes stop working, and all their sessions end. Whoever knows their password can then set up a new app within 7 days.
     done: {kk: "Екінші фактор өшірілді", ru: "Второй фактор сброшен", en: "The second factor is reset"}
     fields:
       name: {title: {kk: "Кімнің", ru: "Чей", en: "Whose"}}
@@ -19,13 +19,23 @@ problems:
   second-factor-not-set-up:
     title: {kk: Құпиясөздің өзі жеткіліксіз, ru: Одного пароля недостаточно, en: A password alone is not enough}
     detail:
-      kk: Сіздің рөліңізге «Күшейтілген кіру» ережесі қолданылады, ал екінші фактор әлі қосылмаған.
-      ru: К вашей роли применяется правило «Усиленный вход», а второй фактор ещё не подключён.
-      en: The strong-login policy applies to your role, and you have no second factor yet.
+      kk: Сіздің рөліңізге екінші фактор қажет, ал ол әлі қосылмаған.
+      ru: Для вашей роли нужен второй фактор, а он ещё не подключён.
+      en: Your role needs a second factor, and you have none yet.
     fix:
       kk: Порталға құпиясөзбен кіріп, аутентификатор қолданбасын қосыңыз немесе ЭЦҚ арқылы кіріңіз.
       ru: Войдите на портал с паролем и подключите приложение-аутентификатор либо войдите с ЭЦП.
       en: Log in to the portal with your password to set up an authenticator app, or log in by certificate.
+  second-factor-needs-operator-code:
+    title: {kk: Оператордың коды қажет, ru: Нужен код оператора, en: The operator's code is needed}
+    detail:
+      kk: Сіздің рөліңізге екінші фактор қажет. Оны тек құпиясөзбен қосу мерзімі өтіп кетті.
+      ru: Для вашей роли нужен второй фактор. Срок, в который его можно подключить по одному паролю, истёк.
+      en: Your role needs a second factor, and the time to set it up with the password alone is over.
+    fix:
+      kk: Оператордан бір реттік код алып, сол арқылы құпиясөз таңдаңыз немесе ЭЦҚ арқылы кіріңіз. Жалғыз оператор кодты серверде `reglament account code` пәрменімен алады.
+      ru: Получите у оператора одноразовый код и выберите с ним пароль либо войдите с ЭЦП. Единственный оператор получает код на сервере командой `reglament account code`.
+      en: Get a one-time code from the operator and choose a password with it, or log in by certificate. A sole operator gets the code on the server, with `reglament account code`.
   login-ticket-no-longer-valid:
     title: {kk: Бұл қадам енді жарамсыз, ru: Этот шаг больше не действителен, en: This step is no longer valid}
     detail:
@@ -48,9 +58,9 @@ problems:
   second-factor-required-by-policy:
     title: {kk: Екінші факторды өшіруге болмайды, ru: Второй фактор нельзя отключить, en: The second factor cannot be removed}
     detail:
-      kk: Сіздің рөліңізге «Күшейтілген кіру» ережесі қолданылады.
-      ru: К вашей роли применяется правило «Усиленный вход».
-      en: The strong-login policy applies to your role.
+      kk: Сіздің рөліңізге екінші фактор қажет.
+      ru: Для вашей роли нужен второй фактор.
+      en: Your role needs a second factor.
     fix:
       kk: Телефоныңызды ауыстырсаңыз, екінші факторды жаңа телефонға көшіріңіз.
       ru: Если вы меняете телефон, перенесите второй фактор на новый.

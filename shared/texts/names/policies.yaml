@@ -1,4 +1,4 @@
-# The names of the policies that an operator can switch on for a service provider.
+# The names of the policies in the security log's entries of release 1.3 and earlier.
 four-eyes: {kk: Ақшаны екінші қызметкер растайды, ru: Деньги подтверждает второй сотрудник, en: A second official confirms payments}
 separate-duties: {kk: Міндеттер бөлінген, ru: Обязанности разделены, en: Duties are separated}
 strong-login: {kk: Күшейтілген кіру, ru: Усиленный вход, en: Strong login}

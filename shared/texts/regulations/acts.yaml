@@ -36,12 +36,6 @@ commands:
           ru: "По одному в строке. Если название зависит от языка: на казахском / на русском / на английском"
           en: "One on each line. Where the name differs by language: Kazakh / Russian / English"
       offices: {title: {kk: "Мына органның орнында сізде кім", ru: "Кто у вас вместо этого органа", en: "The corresponding office in your region"}}
-      policies:
-        title: {kk: "Бақылау ережелері", ru: "Правила контроля", en: "Policies"}
-        hint:
-          kk: Олар бір қызметкердің жалғыз өзі ақшаға немесе шешімге билік етуіне жол бермейді. Кейін оларды «Бақылау ережелері» бетінде өзгертуге болады.
-          ru: Они не дают одному сотруднику в одиночку распорядиться деньгами или решением. Позже их можно изменить на странице «Правила контроля».
-          en: They keep one official from controlling money or a decision alone. You can change them later on the Policies page.
   set-figure:
     title: {kk: "Көрсеткішті енгізу", ru: "Внести показатель", en: "Enter the figure"}
     effect:

@@ -52,7 +52,7 @@ async def check_import_rows(
 async def import_rows(provider: str, by: HeadCommandRequest, command: ImportRows) -> CommandAcceptedResponse:
     """Take over running cases, benefits, contracts, given help and spent money. Rows imported earlier are left out.
 
-    The rows are taken over in batches after the response. Under the policy `four-eyes`, a second official approves first.
+    The rows are taken over in batches, after a second official has approved the import.
     """
     return await by.execute(handlers.confirm_import, provider, command.file, command.rows)
 

@@ -15,7 +15,6 @@ from services.intake.cases.takeover.keys import add_keys_to_row
 from services.intake.cases.takeover.left_out import LeftOutParts, save_left_out
 from services.intake.cases.takeover.results import CheckResult
 from services.intake.cases.takeover.rows import TakeoverRow
-from shared.case.policies import Policy, load_policies
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -40,7 +39,7 @@ async def check_import(
 ) -> CheckResult:
     """Check the rows for the provider's head, and store nothing. `compare_with_table` may add to a row's findings."""
     acting.caller.require_service_provider_role(Role.HEAD, provider=provider)
-    result = CheckResult((await load_policies(work)).is_on(Policy.BUDGET_BY_PAYMENT_YEAR, provider))
+    result = CheckResult()
     origin, is_table = ImportOrigin(UNASSIGNED_ID, file, acting.account), compare_with_table is not None
     checker = RowChecker(work, ProviderEditions(provider), origin, acting.caller.holder, is_table)
     async for checked in checker.check_file(add_keys_to_row(acting.secret, provider, row) for row in rows):
@@ -68,17 +67,17 @@ async def start_import(
     result: CheckResult,
     left_out: LeftOutParts,
 ) -> str:
-    """Store the new rows and return the import's id. Its batches follow by themselves, unless `four-eyes` is on."""
+    """Store the new rows and return the import's id. Its batches wait for a second official's approval."""
     if not result.new_rows:
         raise refusals.NothingNewToImport
     acting.set_actor_role(work, Role.HEAD, provider=provider)
-    needs_approval, key = (await load_policies(work)).is_on(Policy.FOUR_EYES, provider), uuid4()
+    key = uuid4()
     await work.create_person_key(key)
     for part, batch in enumerate(split_into_batches(result.new_rows), 1):
         work.save_aggregate(ImportBatch(key, part, Personal(person=key, text=f"[{b','.join(batch).decode()}]")))
-    if needs_approval:
-        save_left_out(work, key, left_out)
-    await save_import(work, Import(key, _summarize(provider, file, result), needs_approval, acting.account, work.now))
+    save_left_out(work, key, left_out)
+    summary = _summarize(provider, file, result)
+    await save_import(work, Import(key, summary, needs_approval=True, by=acting.account, at=work.now))
     return str(key)
 
 

@@ -50,7 +50,7 @@ class RowTotal:
 
 @dataclass
 class CheckResult:
-    """`charges_payment_year` says that the policy `budget-by-payment-year` is on.
+    """What the check of an import's rows has found.
 
     - `totals`: of the rows without a problem, of which `repeated` were imported earlier.
     - `new_rows`: the others among them, each a `KeyedRow` as JSON, which takes a tenth of the memory.
@@ -58,7 +58,6 @@ class CheckResult:
     - `digest`: covers each new row with its edition and sums.
     """
 
-    charges_payment_year: bool
     problems: list[RowFinding] = field(default_factory=list)
     warnings: list[RowFinding] = field(default_factory=list)
     totals: defaultdict[RowKind, RowTotal] = field(default_factory=lambda: defaultdict(RowTotal))
@@ -104,7 +103,7 @@ class CheckResult:
             yield row.spent_on.year, row.sum
         elif grant and grant.gives and grant.gives.schedule:
             yield from ((payment.month.year, Decimal(payment.sum)) for payment in grant.gives.schedule)
-        elif isinstance(row, GrantRow) and grant and grant.gives and self.charges_payment_year:
+        elif isinstance(row, GrantRow) and grant and grant.gives:
             for month in list_payment_months(grant.gives):
                 yield max(month.year, row.decided_on.year), Decimal(grant.gives.sum)
         elif isinstance(row, GrantRow):

@@ -1,6 +1,6 @@
 """Reverses the rows of an import.
 
-A reversal ends a grant's payments, forgets what was paid and frees the budget, so `four-eyes` asks for a second official.
+A reversal ends a grant's payments, forgets what was paid and frees the budget, so it needs a second official.
 """
 
 from uuid import UUID
@@ -22,7 +22,6 @@ from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.people.parties import require_caller_not_party_to_case
-from shared.case.policies import Policy, load_policies
 from shared.case.takeover import find_first_act_since_takeover, has_taken_over_grant
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.identity.roles import Role
@@ -47,7 +46,7 @@ async def reverse_takeover(work: UnitOfWork, acting: ActorContext, application: 
         raise refusals.CaseWasNotTakenOver
     _require_reversible_case(case)
     source = await load_import(work, provider, case.registered.takeover.source)
-    if has_taken_over_grant(case) and await _needs_second_official(work, provider):
+    if has_taken_over_grant(case):
         reason = Personal(person=case.person, text=command.reason)
         source.propose_reversal(ProposedReversal(record=application, reason=reason, by=acting.account))
     else:
@@ -70,11 +69,7 @@ async def reverse_spending(
         return str(record)
     source = await load_import(work, provider, spending.spent.source)
     reason = Personal(person=derive_provider_encryption_key_id(provider), text=command.reason)
-    if await _needs_second_official(work, provider):
-        source.propose_reversal(ProposedReversal(record=record, reason=reason, by=acting.account))
-    else:
-        await _reverse_spending(work, spending, reason, acting.account)
-        source.record_reversal_request(record)
+    source.propose_reversal(ProposedReversal(record=record, reason=reason, by=acting.account))
     await save_import(work, source)
     return str(record)
 
@@ -103,10 +98,6 @@ async def reject_reversal(work: UnitOfWork, acting: ActorContext, provider: str,
         await require_caller_not_party_to_case(work, acting.identity, await load_case(work, record))
     await save_import(work, source)
     return str(record)
-
-
-async def _needs_second_official(work: UnitOfWork, provider: str) -> bool:
-    return (await load_policies(work)).is_on(Policy.FOUR_EYES, provider)
 
 
 def _require_reversible_case(case: Case) -> None:

@@ -35,7 +35,7 @@ router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications/{{application}}
 async def announce_demand(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.AnnounceDemand
 ) -> str:
-    """Open the hearing, which is held whether or not the policy `hearing` is on."""
+    """Open the hearing."""
     case = await load_case_as_head(work, acting, application)
     require_grant_in_force(case)
     chain = await load_uncontested_chain(work, case)

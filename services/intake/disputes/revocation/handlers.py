@@ -41,7 +41,7 @@ router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications/{{application}}
 async def announce_revocation(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.AnnounceRevocation
 ) -> str:
-    """Open the hearing, which is held whether or not the policy `hearing` is on."""
+    """Open the hearing."""
     case = await load_case_as_head(work, acting, application)
     rule = _require_revocable_grant(case, work.now)
     chain = await load_uncontested_chain(work, case)

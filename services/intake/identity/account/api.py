@@ -84,7 +84,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
 async def log_in(request: Request, command: commands.LogIn) -> SessionTokensResponse:
     """Log in by password.
 
-    An official with a second factor also sends `code`. Without it, the problem `second-factor-needed` has a `ticket` for
+    An official also sends `code`. Without it, the problem `second-factor-needed` has a `ticket` for
     `/sessions/second-factor`. The problem `second-factor-not-set-up` has one for `/second-factor/enrolments`.
     """
     return await get_authenticator(request).log_in(get_service_node(request), command, get_login_device(request))
@@ -154,9 +154,7 @@ async def refresh_access_token(request: Request, command: commands.RefreshAccess
     Each refresh token works once. If the response was lost, repeat the request within 30 seconds to get the same new
     refresh token again. A later repeat is treated as use of a stolen token and ends the session.
     """
-    return await get_authenticator(request).refresh_access_token(
-        await get_service_node(request).begin_unit_of_work(), command
-    )
+    return await get_authenticator(request).refresh_access_token(get_service_node(request), command)
 
 
 @router.get("/sessions", name="my_sessions", summary="List the caller's sessions, most recently used first")

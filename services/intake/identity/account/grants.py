@@ -11,13 +11,11 @@ from services.intake.identity.account.refusals import (
     RoleRequiresServiceProvider,
     RoleRequiresStateBody,
 )
-from shared.case.loading import load_regulation_edition_contents
 from shared.case.people.providers import UnknownServiceProvider, load_kinds_of_deciding_bodies
-from shared.case.policies import Policy, SelfGrantForbidden, load_policies
+from shared.case.policies import SelfGrantForbidden
 from shared.identity.number import InvalidIdentificationNumber, parse_bin
 from shared.identity.roles import AGENCY_ROLES, AccountRoleGrant, Role
 from shared.identity.tokens import Caller
-from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventStore
 
 ROLES_REQUIRING_PROVIDER = {
@@ -43,14 +41,6 @@ EVALUATED_STATE_BODY_ROLES = {Role.EVALUATED_BODY, Role.REPORTER}
 
 A user with the reporter role represents one organisation within the state body, not the whole body.
 """
-
-INSTALLATION_WIDE_ROLES = {Role.OPERATOR, Role.AUDITOR}
-"""Roles that apply to all providers, even if they were granted for one named provider."""
-
-
-def get_grant_scope(grant: AccountRoleGrant) -> str | None:
-    """Return the provider or office to which a role grant is limited, or None if the grant is not limited."""
-    return None if grant.role in INSTALLATION_WIDE_ROLES else grant.provider
 
 
 async def validate_role_grant_scope(store: EventStore, grant: AccountRoleGrant, pointer: str = "") -> None:
@@ -80,23 +70,11 @@ async def validate_role_grant_scope(store: EventStore, grant: AccountRoleGrant, 
             raise unknown_provider.attach_to_field(field) from None
 
 
-async def require_no_self_grant(
-    work: UnitOfWork, caller: Caller, account: Account, grants: Iterable[AccountRoleGrant]
-) -> None:
-    """Raise SelfGrantForbidden if the caller gives themselves a new role while the `separate-duties` policy is on.
+def require_no_self_grant(caller: Caller, account: Account, grants: Iterable[AccountRoleGrant]) -> None:
+    """Raise SelfGrantForbidden if the caller gives themselves a new role.
 
-    A role at a provider follows that provider's policy. Any other role is refused if at least one provider has the
-    policy on. The IIN is compared as well as the account id, because an erased person gets a new account id.
+    The IIN is compared as well as the account id, because an erased person gets a new account id.
     """
-    if caller.account != account.account and caller.holder != account.holder:
-        return
-    policies = await load_policies(work)
-    providers = {edition.procedure.provider.code for edition in await load_regulation_edition_contents(work.store)}
-    for grant in set(grants).difference(account.grants):
-        scope = get_grant_scope(grant)
-        if (
-            policies.is_on(Policy.SEPARATE_DUTIES, scope)
-            if scope and scope in providers
-            else policies.is_on_for_any_provider(Policy.SEPARATE_DUTIES)
-        ):
-            raise SelfGrantForbidden
+    is_own = caller.account == account.account or caller.holder == account.holder
+    if is_own and set(grants).difference(account.grants):
+        raise SelfGrantForbidden

@@ -26,12 +26,12 @@ from services.intake.identity.account.refusals import (
     NoAccountForIinOrBin,
     OldPasswordWrong,
 )
-from services.intake.identity.account.strong_login.password_rule import reject_weak_password_if_policy_applies
+from services.intake.identity.account.strong_login.password_rule import is_password_weak
 from shared.contracts.counter_scope import CounterScope
 from shared.contracts.intake import Office, OfficialNamed
 from shared.contracts.personal import Personal
 from shared.identity.digests import derive_first_operator_setup_code, is_same_one_time_code
-from shared.identity.guessable import reject_guessable_password
+from shared.identity.guessable import PasswordGuessable
 from shared.identity.passwords import hash_password, verify_password
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -59,7 +59,7 @@ async def open_account(
     if command.must_be_new and existing and not existing.erased:
         raise AccountAlreadyExists
     if existing:
-        await require_no_self_grant(work, acting.caller, existing, command.grants)
+        require_no_self_grant(acting.caller, existing, command.grants)
     account = await accounts.get_or_open_account(work, secret, command.number)
     language = command.language or account.language
     account.set_name(Personal(person=account.account, text=command.name), language)
@@ -69,9 +69,8 @@ async def open_account(
         await _set_contact_details(work, account, SetContactDetails(email=command.email, language=language))
     if password := command.password:
         can_keep_password = account.credential and account.identified_by is not IdentifiedBy.COUNTER and not is_dry_run
-        if can_keep_password and await is_password_correct(work, account, password):
-            await reject_weak_password_if_policy_applies(work, account, password, "/password")
-        else:
+        is_kept = can_keep_password and await is_password_correct(work, account, password)
+        if not is_kept or is_password_weak(account, password):
             await store_password(work, account, password, IdentifiedBy.OPERATOR)
     await emit_official_named_event_if_changed(work, account)
     await save_account(work, account)
@@ -101,7 +100,7 @@ async def grant_role(work: UnitOfWork, acting: ActorContext, account: UUID, gran
     """
     await validate_role_grant_scope(work.store, grant)
     aggregate = await accounts.load_account_by_id(work, account)
-    await require_no_self_grant(work, acting.caller, aggregate, [grant])
+    require_no_self_grant(acting.caller, aggregate, [grant])
     aggregate.grant_role(grant)
     await emit_official_named_event_if_changed(work, aggregate)
     await save_account(work, aggregate)
@@ -192,12 +191,11 @@ async def create_first_operator(
     account = await accounts.get_or_open_account(work, secret, command.number)
     if account.credential is None or account.identified_by is IdentifiedBy.COUNTER:
         account.cancel_credentials_from_counter()
-        reject_guessable_password(command.password)
-        await store_password(work, account, command.password, IdentifiedBy.OPERATOR)
     elif not await is_password_correct(work, account, command.password):
         raise OldPasswordWrong().attach_to_field("/password")
     account.set_name(Personal(person=account.account, text=command.name), language)
     account.grant_role(AccountRoleGrant(role=Role.OPERATOR))
+    await store_password(work, account, command.password, IdentifiedBy.OPERATOR)
     await emit_official_named_event_if_changed(work, account)
     work.save_aggregate(FirstOperatorAppointment(account.account))
     await save_account(work, account)
@@ -226,7 +224,6 @@ async def change_password(work: UnitOfWork, acting: ActorContext, command: Chang
         identified_by = aggregate.identified_by
     else:
         raise OldPasswordWrong
-    reject_guessable_password(command.new, "/new")
     await store_password(work, aggregate, command.new, identified_by, aggregate.counter_scope, "/new")
     await sessions.keep_session_after_password_change(
         work.store.pool, aggregate.account, acting.caller.session, aggregate.credential
@@ -281,7 +278,8 @@ async def store_password(
     field: str = "/password",
 ) -> None:
     """Store the password hash, then record its id in the account. The hash takes effect when that event commits."""
-    await reject_weak_password_if_policy_applies(work, account, password, field)
+    if is_password_weak(account, password):
+        raise PasswordGuessable().attach_to_field(field)
     password_hash = await hash_password(password)
     account.set_password(
         await credentials.store_password_hash(work.store.pool, account.account, password_hash, account.credential),

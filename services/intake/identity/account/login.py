@@ -25,8 +25,13 @@ from services.intake.identity.account.refusals import LoginFailed, LoginSessionN
 from services.intake.identity.account.schemas import SessionTokensResponse
 from services.intake.identity.account.strong_login import codes, tickets
 from services.intake.identity.account.strong_login.handlers import load_second_factor, use_second_factor_code
-from services.intake.identity.account.strong_login.policy import is_strong_login_required
-from services.intake.identity.account.strong_login.refusals import SecondFactorNeeded, SecondFactorNotSetUp
+from services.intake.identity.account.strong_login.password_rule import is_password_weak
+from services.intake.identity.account.strong_login.refusals import (
+    SecondFactorNeeded,
+    SecondFactorNeedsOperatorCode,
+    SecondFactorNotSetUp,
+)
+from services.intake.identity.account.strong_login.requirement import is_strong_login_required, may_enrol_by_password
 from services.intake.identity.account.strong_login.tickets import TicketPurpose
 from shared.identity.digests import compute_iin_or_bin_digest
 from shared.identity.passwords import verify_password
@@ -48,8 +53,8 @@ class Authenticator:
     async def log_in(self, node: ServiceNode, command: LogIn, device: LoginDevice) -> SessionTokensResponse:
         """Verify the password and any second factor, and start a session.
 
-        Raise LoginFailed, TooManyRequests, SecondFactorNeeded, SecondFactorNotSetUp or SecondFactorWrong. An unknown IIN
-        or BIN gives the same error, after the same time, as a wrong password.
+        Raise LoginFailed, TooManyRequests, SecondFactorNeeded, SecondFactorNotSetUp, SecondFactorNeedsOperatorCode or
+        SecondFactorWrong. An unknown IIN or BIN gives the same error, after the same time, as a wrong password.
         """
         work = await node.begin_unit_of_work()
         account = await accounts.find_account_by_iin_or_bin(work, self.secret, command.number)
@@ -63,18 +68,20 @@ class Authenticator:
             if not await verify_password(password_hash, command.password) or account is None or account.erased:
                 raise LoginFailed
         way = LoginWay.PASSWORD
-        if await is_second_factor_needed(work, account):
+        is_weak = is_password_weak(account, command.password)
+        if await is_second_factor_needed(node, work, account):
             factor = await load_second_factor(work, account.account)
+            issue_ticket = partial(tickets.issue_login_ticket, self.secret, is_password_weak=is_weak)
             if not factor.is_enrolled:
-                raise SecondFactorNotSetUp().attach_ticket(
-                    tickets.issue_login_ticket(self.secret, TicketPurpose.ENROL, account, factor)
-                )
+                if not await may_enrol_by_password(node, account):
+                    raise SecondFactorNeedsOperatorCode
+                raise SecondFactorNotSetUp().attach_ticket(issue_ticket(TicketPurpose.ENROL, account, factor))
             if not command.code:
-                raise SecondFactorNeeded().attach_ticket(
-                    tickets.issue_login_ticket(self.secret, TicketPurpose.ENTER_CODE, account, factor)
-                )
+                raise SecondFactorNeeded().attach_ticket(issue_ticket(TicketPurpose.ENTER_CODE, account, factor))
             way = await self.verify_second_factor(node, account, command.code, known_device)
-        return await self.start_session(work, account, device, way, command.device)
+        session = await self.start_session(work, account, device, way, command.device)
+        session.password_is_weak = is_weak
+        return session
 
     async def verify_second_factor(
         self, node: ServiceNode, account: Account, code: str, known_device: str | None
@@ -104,12 +111,13 @@ class Authenticator:
             tokens.device = known_devices.add_account_to_device_token(self.secret, account, device_token)
         return tokens
 
-    async def refresh_access_token(self, work: UnitOfWork, command: RefreshAccessToken) -> SessionTokensResponse:
+    async def refresh_access_token(self, node: ServiceNode, command: RefreshAccessToken) -> SessionTokensResponse:
         """Return an access token with the account's current roles, and the next refresh token.
 
         Raise LoginSessionNoLongerValid if the session has ended. A session that was opened by password alone ends here
         if that is no longer enough, for example because its holder was given a role.
         """
+        work = await node.begin_unit_of_work()
         pool = work.store.pool
         session, renewal_count = sessions.parse_refresh_token(self.key, command.renewal)
         account = await accounts.load_account_by_current_or_former_id(
@@ -118,7 +126,7 @@ class Authenticator:
         if (
             account.official_roles
             and await sessions.is_session_opened_by_password_alone(pool, session)
-            and await is_second_factor_needed(work, account)
+            and await is_second_factor_needed(node, work, account)
         ):
             await sessions.revoke_sessions(pool, account.account, None, LoginWay.PASSWORD)
             raise LoginSessionNoLongerValid
@@ -145,10 +153,10 @@ class Authenticator:
         return SessionTokensResponse(token=token, expires_at=expires_at, account=account.account, renewal=renewal)
 
 
-async def is_second_factor_needed(work: UnitOfWork, account: Account) -> bool:
-    """Return True if the holder is an official who has set up a second factor, or must have one under `strong-login`."""
+async def is_second_factor_needed(node: ServiceNode, work: UnitOfWork, account: Account) -> bool:
+    """Return True if the holder is an official who has set up a second factor, or must have one."""
     return bool(account.official_roles) and (
-        (await load_second_factor(work, account.account)).is_enrolled or await is_strong_login_required(work, account)
+        is_strong_login_required(node, account) or (await load_second_factor(work, account.account)).is_enrolled
     )
 
 

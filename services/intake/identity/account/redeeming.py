@@ -28,7 +28,6 @@ from shared.case.loading import load_case
 from shared.case.people.representation import is_case_within_login_scope, is_filed_by_representative
 from shared.contracts.counter_scope import CounterScope
 from shared.identity.digests import derive_one_time_code, is_same_one_time_code
-from shared.identity.guessable import reject_guessable_password
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -143,7 +142,6 @@ async def _redeem_issued_password_code(
     elif code.id in account.counter_requests:
         raise CodeNotConfirmed from LoginFailed()  # the cause makes it count as a wrong guess
     else:
-        reject_guessable_password(password)
         if code.is_issued_at_office_counter:
             await _store_password_set_with_clerk_code(work, account, password, offices)
         else:

@@ -54,6 +54,9 @@ class SessionTokensResponse(BaseModel):
     device: str | None = Field(
         None, description="Send it with the next login, so that the failed attempts of others do not block this device"
     )
+    password_is_weak: bool = Field(
+        False, description="The login's password would be refused as a new one. Ask the user to change it"
+    )
 
 
 @published_as("ChallengeShown")

@@ -44,7 +44,7 @@ async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, c
     offices = [grant for grant in aggregate.grants if grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES]
     if account == acting.account and any(g.role is Role.OPERATOR and g not in command.grants for g in offices):
         raise CannotRevokeOwnOperatorRole
-    await require_no_self_grant(work, acting.caller, aggregate, command.grants)
+    require_no_self_grant(acting.caller, aggregate, command.grants)
     for index, grant in enumerate(command.grants):
         if grant not in offices and grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES:
             await validate_role_grant_scope(work.store, grant, f"/grants/{index}")

@@ -3,7 +3,7 @@
 import asyncio
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Form, Query, Request, Response, UploadFile
+from fastapi import APIRouter, Depends, Query, Request, Response, UploadFile
 
 from services.intake.access import INTAKE_API_PREFIX, OperatorCaller, OperatorCommandRequest
 from services.intake.regulations.act import handlers
@@ -20,7 +20,6 @@ from services.intake.regulations.act.schemas import (
     summarize_validated_legal_act,
 )
 from services.intake.regulations.diagram.changes import build_edition_diagrams_and_changes
-from shared.case.policies import Policy
 from shared.identity.roles import Role
 from shared.refusal import NotFound
 from shared.upload_limits import MAX_ACT_ARCHIVE_MEGABYTES
@@ -82,9 +81,6 @@ async def publish_act_archive(
     file: UploadFile,
     by: OperatorCommandRequest,
     language: RequestLanguage,
-    policies: Annotated[
-        list[Policy] | None, Form(description="Policies to switch on for the provider, if the act is new")
-    ] = None,
 ) -> LegalActPublishedResponse:
     """Publish a legal act from a ZIP archive of its files.
 
@@ -93,7 +89,7 @@ async def publish_act_archive(
     """
     archive = await file.read()
     act = await parse_act_archive(archive)
-    accepted = await by.execute(handlers.publish_legal_act, act, archive, policies or ())
+    accepted = await by.execute(handlers.publish_legal_act, act, archive)
     return LegalActPublishedResponse(
         **accepted.model_dump(), **summarize_validated_legal_act(act, language).model_dump()
     )

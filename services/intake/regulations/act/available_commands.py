@@ -14,17 +14,14 @@ from services.intake.regulations.act.figures import (
     list_reference_amount_codes,
 )
 from services.intake.regulations.act.refusals import LargeChangeOfFigure
-from shared.case.policies import RECOMMENDED_POLICIES, Policy
 from shared.procedure.act import LegalAct, RegulationEdition
 from shared.procedure.display_names import get_display_names
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount_title
 from shared.texts.languages import Language
-from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.fields import (
     amend_field,
     checkbox_field,
     group_field,
-    list_field,
     route_field,
     text_field,
 )
@@ -123,20 +120,15 @@ def _build_copy_act_for_region_command(
     if edition.act.template:  # The copy remains the same law.
         presets |= {"number": edition.act.number, "adopted": edition.act.adopted.isoformat()}
         presets |= {"registered": None, "registered_as": None}
-    # Under `delivery`, a frontend that cannot record a hand-over could not finish its cases.
-    policies = list(RECOMMENDED_POLICIES)
     return CandidateCommand(
         "take-over-act",
         handlers.adapt_act_for_region,
         {"act": act, "procedure": procedure},
         preset_fields=presets,
-        choices={
-            "also": others,
-            "policies": {policy: get_display_name_for_code("policies", policy, language) for policy in Policy},
-        },
+        choices={"also": others},
         # This act already exists, so a dry run writes nothing.
         example={"code": act} | ({"since": edition.act.in_force.since.isoformat()} if edition.act.template else {}),
-        schema=schemas | {"policies": list_field(default=policies)},
+        schema=schemas,
     )
 
 

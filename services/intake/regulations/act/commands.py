@@ -18,7 +18,6 @@ from services.intake.regulations.act.units import parse_towns_and_villages
 from services.intake.regulations.act.values.commands import ProcedureValues
 from shared.calendar.calendar import UnknownTimeZone as NoZone
 from shared.calendar.calendar import get_time_zone
-from shared.case.policies import Policy
 from shared.contracts.schema_names import published_as
 from shared.procedure.basics import Code, NonEmptyText, TrilingualName
 from shared.web.commands import (
@@ -96,9 +95,6 @@ class CopyLegalActForRegion(Command):
         description="Never keep the original's settlements. `units` is then required if a copied procedure uses any",
     )
     offices: dict[Code, OfficeNameInput] = Field({}, description="New names for the act's region-wide offices")
-    policies: tuple[Policy, ...] = Field(
-        (), max_length=len(Policy), description="Policies to switch on for the provider"
-    )
     values: ProcedureValues | None = Field(
         None, description="The region's own amounts, time limits, addresses and bank details"
     )

@@ -10,7 +10,6 @@ from tempfile import TemporaryDirectory
 from zoneinfo import ZoneInfo
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.identity.policy.handlers import record_policy_changes
 from services.intake.numbers import list_providers_that_issued_numbers
 from services.intake.regulations.act.archive import ACT_FILE_NAME, pack_act_archive, unpack_act_bytes
 from services.intake.regulations.act.calls import (
@@ -57,7 +56,6 @@ from services.intake.regulations.edition.editions import (
 from services.intake.regulations.edition.refusals import LegalActNotInForce
 from shared.case.loading import load_regulation_edition_contents
 from shared.case.money.figures import build_subject_id_for_reference_amounts, load_entered_reference_amounts
-from shared.case.policies import Policy
 from shared.contracts.intake import ActPapersPublished, FigureSet
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.published import (
@@ -124,7 +122,7 @@ async def adapt_act_for_region(
     parsed.drop_notes_on_steps()
     _add_first_calls(parsed, procedure, command, work.now)
     try:
-        return await publish_legal_act(work, acting, parsed, archive, command.policies)
+        return await publish_legal_act(work, acting, parsed, archive)
     except ApplicationNumberPrefixTaken as refused:
         raise RequestedNumberPrefixAlreadyInUse(provider=refused.params["provider"]) from None
 
@@ -158,12 +156,8 @@ async def _locate_act_folder(work: UnitOfWork, code: str, temp_dir: Path) -> Pat
     return unpack_act_bytes(archive, temp_dir)
 
 
-async def publish_legal_act(
-    work: UnitOfWork, _: ActorContext, act: ParsedLegalAct, archive: bytes, policies: Sequence[Policy]
-) -> str:
+async def publish_legal_act(work: UnitOfWork, _: ActorContext, act: ParsedLegalAct, archive: bytes) -> str:
     """Publish all editions and document templates of a legal act atomically.
-
-    `policies` are switched on for the act's providers if the act is new. Amending an act never changes them.
 
     Raise CodeReservedByBuiltInLegalAct if a built-in act has the same code. Raise ApplicationNumberPrefixTaken or
     OfficeCodeAlreadyInUse if another service provider uses its number prefix or office code.
@@ -173,8 +167,6 @@ async def publish_legal_act(
     ) or LegalActAggregate(act.code)
     await _require_unique_act_identifiers(work, act)
     providers = [located.published.edition.procedure.provider.code for located in act.editions]
-    if policies and act.code not in {e.act.code for e in await load_regulation_edition_contents(work.store)}:
-        await record_policy_changes(work, providers, policies, on=True)
     offices = [derive_provider_encryption_key_id(provider) for provider in providers]
     await work.vault.create_keys(offices)
     await work.load_person_keys(offices)

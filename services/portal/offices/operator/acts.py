@@ -24,22 +24,17 @@ async def legal_acts_page(visit: PortalRequestContext) -> Response:
         return await _render_legal_acts_page(visit)
     async with visit.request.form() as form:
         key, only_check = str(form.get("key", "")), "check" in form
-        policies = {"policies": [str(name) for name in form.getlist("policies")]}
         archive = await _read_archive(form)
     file = None if archive is None else {"file": ("act.zip", archive, "application/zip")}
     try:
         if only_check:
             checked = await visit.api.post("/api/intake/v1/acts/checks", files=file)
-            return await _render_act_preview(visit, checked, archive or b"", policies["policies"])
-        result = await visit.api.post(
-            "/api/intake/v1/acts", headers={"Idempotency-Key": key}, files=file, data=policies
-        )
+            return await _render_act_preview(visit, checked, archive or b"")
+        result = await visit.api.post("/api/intake/v1/acts", headers={"Idempotency-Key": key}, files=file)
     except ApiError as problem:
         if problem.status == 401:
             raise
-        return await _render_legal_acts_page(
-            visit, problem.status, problem=visit.describe_error(problem), chosen=policies["policies"]
-        )
+        return await _render_legal_acts_page(visit, problem.status, problem=visit.describe_error(problem))
     return visit.redirect_with_message(visit.translate("act-published"), f"/acts/{result['act']}")
 
 
@@ -54,7 +49,7 @@ async def _read_archive(form: FormData) -> bytes | None:
 
 
 async def _render_act_preview(
-    visit: PortalRequestContext, checked: LegalActValidationResponse, archive: bytes, policies: list[str]
+    visit: PortalRequestContext, checked: LegalActValidationResponse, archive: bytes
 ) -> Response:
     """Show what publishing an uploaded act would change. The form carries the same archive on to publishing."""
     return visit.render_page(
@@ -62,18 +57,14 @@ async def _render_act_preview(
         checked=checked,
         previews=await render_procedure_previews(visit, checked["previews"]),
         archive=base64.b64encode(archive).decode(),
-        policies=policies,
     )
 
 
 async def _render_legal_acts_page(visit: PortalRequestContext, status: int = 200, **values: object) -> Response:
-    listed, policies = await asyncio.gather(
-        visit.api.read("/api/intake/v1/acts", examples="true"), visit.api.read("/api/intake/v1/policies")
-    )
+    listed = await visit.api.read("/api/intake/v1/acts", examples="true")
     acts = [act for act in listed if act["published"]]
     values["examples"] = [act for act in listed if act["example"] or act["template"]]
-    policy_titles = {policy["name"]: policy["title"] for policy in policies if policy["is_recommended"]}
-    return visit.render_page("offices/operator/acts.html", status, acts=acts, policy_titles=policy_titles, **values)
+    return visit.render_page("offices/operator/acts.html", status, acts=acts, **values)
 
 
 async def legal_act_page(visit: PortalRequestContext) -> Response:

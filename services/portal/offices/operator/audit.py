@@ -16,7 +16,6 @@ from services.portal.api_client import (
     none_if_forbidden_or_not_found,
 )
 from services.portal.api_types import PersonalDataAccessResponse
-from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
 from services.portal.visit import PortalRequestContext
 
 ACCESS_LOG_BATCH_SIZE = 100
@@ -25,11 +24,8 @@ ACCESS_LOG_BATCH_SIZE = 100
 
 async def audit_page(visit: PortalRequestContext) -> Response:
     """Show the auditor's start page, with a search for a case or a person, and the reviews of payments."""
-    switched_off, payers = await asyncio.gather(
-        fetch_recently_switched_off_policies(visit),
-        none_if_forbidden_or_not_found(visit.api.read("/api/commission/v1/payments", readable="true")),
-    )
-    return visit.render_page("offices/operator/audit.html", switched_off=switched_off, payers=payers)
+    payers = await none_if_forbidden_or_not_found(visit.api.read("/api/commission/v1/payments", readable="true"))
+    return visit.render_page("offices/operator/audit.html", payers=payers)
 
 
 async def case_history_page(visit: PortalRequestContext) -> Response:

@@ -11,7 +11,6 @@ from services.portal.offices.operator.audit import (
 )
 from services.portal.offices.operator.bodies import commission_or_council_page, commissions_and_councils_page
 from services.portal.offices.operator.people import user_account_details_page, user_accounts_page
-from services.portal.offices.operator.policies import policies_page, switch_policy_on_or_off
 from services.portal.offices.operator.system import system_status_page
 from services.portal.offices.operator.trace import trace_page, trace_search_page
 from services.portal.visit import GET_AND_POST, PageRoute
@@ -29,8 +28,6 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/acts", legal_acts_page, GET_AND_POST),
     ("/acts/{act}.zip", download_legal_act_archive, ()),
     ("/acts/{act}", legal_act_page, ()),
-    ("/policies", policies_page, ()),
-    ("/policies/{provider}/{name}", switch_policy_on_or_off, ("POST",)),
     ("/people", user_accounts_page, GET_AND_POST),
     ("/people/{account:uuid}", user_account_details_page, ()),
     ("/bodies", commissions_and_councils_page, ()),

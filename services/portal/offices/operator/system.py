@@ -34,11 +34,10 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
     if visit.request.method == "POST":
         await _retry_dead_letter(visit, await visit.read_form())
         return visit.redirect("/system")
-    services, backups, setup, policies, agencies = await asyncio.gather(
+    services, backups, setup, agencies = await asyncio.gather(
         asyncio.gather(*(_fetch_service_status(visit, name) for name in ALL_SERVICES)),
         none_if_service_down(visit.api.read("/api/intake/v1/backups")),
         _fetch_setup(visit),
-        none_if_service_down(visit.api.read("/api/intake/v1/policies")),
         none_if_service_down(visit.api.read("/api/intake/v1/agencies")),
     )
     return visit.render_page(
@@ -46,11 +45,6 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
         services=services,
         standing=sorted((item for s in services for item in s["standing"]), key=lambda item: str(item["since"] or "")),
         backups=backups,
-        policies_off=[
-            policy
-            for policy in policies or ()
-            if policy["is_provider_active"] and policy["is_recommended"] and not policy["on"]
-        ],
         unreached=[agency for agency in agencies or () if is_event_delivery_interrupted(agency)],
         **setup,
     )

@@ -18,7 +18,6 @@ from services.portal.api_types import CallGrantTotals, RegisterReportResponse
 from services.portal.current_work import QUEUE_TABS, fetch_current_work
 from services.portal.formatting import DEFAULT_TIME_ZONE
 from services.portal.offices.new_year.checklist import fetch_checklist_in_season
-from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
 from services.portal.offices.overview.benefits import BENEFIT_FIGURES, add_benefit_sheet, fetch_benefit_sums
 from services.portal.offices.overview.chart import CASE_OUTCOMES_IN_CHART, build_chart
 from services.portal.offices.overview.periods import Period, list_preset_periods, parse_period
@@ -85,13 +84,12 @@ async def overview_page(visit: PortalRequestContext) -> Response:
 async def _fetch_urgent_work_and_budgets(
     visit: PortalRequestContext, scope: Mapping[str, str], today: date, running: RegisterReportResponse
 ) -> dict[str, object]:
-    unanswered, complaints, payers, own_work, reviews, switched_off = await asyncio.gather(
+    unanswered, complaints, payers, own_work, reviews = await asyncio.gather(
         visit.api.read("/api/intake/v1/register/counts", **scope, unanswered="true"),
         visit.api.read("/api/intake/v1/register/complaints/overdue", **scope),
         none_if_refused_or_down(visit.api.read("/api/commission/v1/payments")),
         _count_users_own_tasks(visit),
         count_benefit_reviews(visit),
-        fetch_recently_switched_off_policies(visit),
     )
     own_payers = [payer for payer in payers or () if payer["provider"] == scope.get("provider", payer["provider"])]
     calls, grant_budgets, checklist, budgets = await asyncio.gather(
@@ -108,7 +106,6 @@ async def _fetch_urgent_work_and_budgets(
         "calls": calls,
         "payers": own_payers,
         "budgets": [*filter(None, budgets), *grant_budgets],
-        "switched_off": switched_off,
         "checklist": checklist,
     }
 

@@ -4,7 +4,6 @@ It is used to introduce an act in a region, and to amend the act later. A submit
 again with the changes and their amounts in tenge. Only exactly the checked values can then be published.
 """
 
-import asyncio
 import json
 from dataclasses import dataclass, field
 from hashlib import sha256
@@ -198,16 +197,6 @@ def _read_contacts(subject: FormState, typed: Inputs) -> Inputs:
     return contacts | {"address.ru": typed.get(f"{subject['codes'][0]}/requisites/provider/address", "")}
 
 
-async def _fetch_first_act_context(visit: PortalRequestContext, takeover: FormValues) -> dict[str, bool]:
-    """Find out whether the page must ask for the provider's contacts, and whether publishing may end the session."""
-    asks_contacts, factor = await asyncio.gather(
-        lacks_contacts(visit, takeover["name"].values()),
-        visit.api.read("/api/intake/v1/accounts/me/second-factor"),
-    )
-    is_factor_new = "strong-login" in takeover.get("policies", ()) and not (factor["enrolled"] or factor["required"])
-    return {"asks_contacts": asks_contacts, "may_end_session": is_factor_new}
-
-
 async def _render_form_to_copy_act_for_region(
     visit: PortalRequestContext, subject: FormState, typed: Inputs
 ) -> Response:
@@ -272,7 +261,7 @@ async def _render_regional_values_page(
         new_code=f"own-{uuid4().hex[:6]}",
         problem=problem and visit.describe_error(problem),
         contacts=select_inputs_by_name_prefix(typed, CONTACTS_INPUT_PREFIX),
-        **(await _fetch_first_act_context(visit, subject["takeover"]) if "takeover" in subject else {}),
+        asks_contacts="takeover" in subject and await lacks_contacts(visit, subject["takeover"]["name"].values()),
     )
 
 

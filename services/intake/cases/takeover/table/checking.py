@@ -27,7 +27,6 @@ from services.intake.cases.takeover.table.matching import (
 )
 from services.intake.cases.takeover.table.notes import quote_cell
 from services.intake.cases.takeover.table.schemas import RowState
-from shared.case.policies import Policy, load_policies
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused
 from shared.tables.check import TableValidationResult
@@ -70,8 +69,7 @@ class CheckedTable(NamedTuple):
 
 async def check_table(work: UnitOfWork, acting: ActorContext, provider: str, table: UploadedTable) -> CheckedTable:
     """The rows that the user has taken out are checked apart, only for their sums, so that they contradict no other."""
-    needs_approval = (await load_policies(work)).is_on(Policy.FOUR_EYES, provider)
-    typer = _RowTyper(table.found, table.matching, needs_approval, [RowOutcome("problem")] * len(table.found.rows))
+    typer = _RowTyper(table.found, table.matching, [RowOutcome("problem")] * len(table.found.rows))
     check = partial(handlers.check_import, work, acting, provider, table.file)
     taken_out = await check(typer.iter_rows_taken_out(), typer.note_row_taken_out)
     result = await check(typer.iter_rows_to_import(), typer.compare_with_table)
@@ -97,7 +95,6 @@ class _RowTyper:
 
     found: ReadTable
     matching: TableMatching
-    needs_approval: bool
     outcomes: list[RowOutcome]
     problems: list[TableFinding] = field(default_factory=list)
     warnings: list[TableFinding] = field(default_factory=list)
@@ -176,8 +173,7 @@ class _RowTyper:
         index, read = self._unchecked.popleft()
         if keys := self._spent_keys.get(index):
             checked.keyed = checked.keyed.model_copy(update={"family_keys": keys})
-        if self.needs_approval:
-            checked.keyed = checked.keyed.model_copy(update={"answers": tuple(iter_answered_texts(self.found, read))})
+        checked.keyed = checked.keyed.model_copy(update={"answers": tuple(iter_answered_texts(self.found, read))})
         if checked.is_new and index in self._spent_earlier:
             checked.problems.append(self._spent_earlier[index])
         doubt = next((one for one in checked.warnings if isinstance(one, RowResemblesSpending)), None)

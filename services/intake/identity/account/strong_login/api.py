@@ -21,11 +21,11 @@ from services.intake.identity.account.login import (
 from services.intake.identity.account.refusals import OldPasswordWrong
 from services.intake.identity.account.schemas import SessionTokensResponse
 from services.intake.identity.account.strong_login import codes, commands, handlers, schemas, tickets
-from services.intake.identity.account.strong_login.policy import is_strong_login_required
 from services.intake.identity.account.strong_login.refusals import (
     SecondFactorOnlyForOfficials,
-    SecondFactorRequiredByPolicy,
+    SecondFactorRequired,
 )
+from services.intake.identity.account.strong_login.requirement import is_strong_login_required
 from services.intake.identity.account.strong_login.tickets import TicketPurpose
 from shared.identity.tokens import Caller
 from shared.kernel.store.security_log import LoginWay
@@ -61,7 +61,9 @@ async def log_in_with_second_factor(request: Request, command: commands.LogInWit
     )
     known_device = find_account_entry_in_device_token(authenticator.secret, account, command.device)
     way = await authenticator.verify_second_factor(node, account, command.code, known_device)
-    return await authenticator.start_session(work, account, get_login_device(request), way, command.device)
+    session = await authenticator.start_session(work, account, get_login_device(request), way, command.device)
+    session.password_is_weak = tickets.is_issued_for_weak_password(command.ticket)
+    return session
 
 
 @router.post(
@@ -99,6 +101,7 @@ async def confirm_enrolment(request: Request, command: commands.ConfirmEnrolment
     )
     await sessions.end_other_sessions(work.store.pool, account.account, None)
     session = await authenticator.start_session(work, account, get_login_device(request), LoginWay.TOTP, command.device)
+    session.password_is_weak = tickets.is_issued_for_weak_password(command.ticket)
     return schemas.EnrolledSessionResponse(**dict(session), recovery_codes=recovery_codes)
 
 
@@ -109,7 +112,7 @@ async def get_my_second_factor(request: Request, caller: AnyCaller) -> schemas.S
     factor = await handlers.load_second_factor(work, caller.account)
     return schemas.SecondFactorStatusResponse(
         enrolled=factor.is_enrolled,
-        required=await is_strong_login_required(work, account),
+        required=is_strong_login_required(get_service_node(request), account),
         recovery_codes_left=len(factor.recovery_digests),
     )
 
@@ -147,14 +150,14 @@ async def replace_my_recovery_codes(
 @router.post(
     f"{MY_SECOND_FACTOR_PATH}/removal",
     status_code=204,
-    summary="Remove the caller's second factor, unless the policy requires it",
+    summary="Remove the caller's second factor, unless their role requires it",
     dependencies=REAUTHENTICATION_ROUTE_DEPENDENCIES,
 )
 async def remove_my_second_factor(request: Request, caller: AnyCaller, command: commands.Reauthenticate) -> None:
     node = get_service_node(request)
     work = await node.begin_unit_of_work()
-    if await is_strong_login_required(work, await accounts.load_account_by_id(work, caller.account)):
-        raise SecondFactorRequiredByPolicy
+    if is_strong_login_required(node, await accounts.load_account_by_id(work, caller.account)):
+        raise SecondFactorRequired
     actor = build_event_author_for_account_holder(await _reauthenticate(request, caller, command))
     await node.execute_command(partial(handlers.remove_second_factor, account=caller.account), actor)
 

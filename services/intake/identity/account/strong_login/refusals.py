@@ -8,7 +8,11 @@ class SecondFactorNeeded(Unauthenticated):
 
 
 class SecondFactorNotSetUp(Unauthenticated):
-    """The password is right, but the `strong-login` policy requires a second factor and the account has none yet."""
+    """The password is right, but an official also needs a second factor, and the account has none yet."""
+
+
+class SecondFactorNeedsOperatorCode(Unauthenticated):
+    """The password is right, but too old to set up a second factor with. Choose a new one with the operator's code."""
 
 
 class LoginTicketNoLongerValid(Unauthenticated):
@@ -26,8 +30,8 @@ class NoSecondFactor(Refused):
     """The account has no second factor."""
 
 
-class SecondFactorRequiredByPolicy(Refused):
-    """The holder cannot remove the second factor while the `strong-login` policy applies to them."""
+class SecondFactorRequired(Refused, code="second-factor-required-by-policy"):
+    """The holder cannot remove the second factor, because their role requires one."""
 
 
 class SecondFactorOnlyForOfficials(Forbidden):

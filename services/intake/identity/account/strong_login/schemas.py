@@ -22,7 +22,7 @@ class SecondFactorStatusResponse(BaseModel):
     """The state of the caller's second factor."""
 
     enrolled: bool = Field(description="A login by password also needs a code")
-    required: bool = Field(description="The `strong-login` policy applies to the caller")
+    required: bool = Field(description="The caller's role needs a second factor or a certificate")
     recovery_codes_left: int
 
 

@@ -22,7 +22,7 @@ from shared.identity.digests import compute_keyed_digest
 LOGIN_TICKET_LIFETIME = timedelta(minutes=15)
 """How long a login ticket is valid. The user must have time to install an authenticator app."""
 LOGIN_TICKET_PATTERN = re.compile(
-    r"(?P<payload>(?P<account>[0-9a-f]{32})\.(?P<expiry>[0-9]{1,12})\.[0-9a-f]{32})\.[0-9a-f]{64}"
+    r"(?P<payload>(?P<account>[0-9a-f]{32})\.(?P<expiry>[0-9]{1,12})\.[0-9a-f]{32}(?P<weak>\.weak)?)\.[0-9a-f]{64}"
 )
 TOTP_SECRET_BYTES = 20
 
@@ -32,9 +32,17 @@ class TicketPurpose(StrEnum):
     ENROL = "enrol"
 
 
-def issue_login_ticket(secret: bytes, purpose: TicketPurpose, account: Account, factor: SecondFactor) -> str:
+def issue_login_ticket(
+    secret: bytes, purpose: TicketPurpose, account: Account, factor: SecondFactor, *, is_password_weak: bool = False
+) -> str:
     payload = f"{account.account.hex}.{int(time() + LOGIN_TICKET_LIFETIME.total_seconds())}.{secrets.token_hex(16)}"
-    return _sign_login_ticket(secret, purpose, account, factor, payload)
+    return _sign_login_ticket(secret, purpose, account, factor, f"{payload}.weak" if is_password_weak else payload)
+
+
+def is_issued_for_weak_password(ticket: str) -> bool:
+    """Only the first step of a login sees the password, so the ticket tells the last step to ask for a new one."""
+    match = LOGIN_TICKET_PATTERN.fullmatch(ticket)
+    return bool(match and match["weak"])
 
 
 def read_account_id_from_login_ticket(ticket: str) -> UUID:

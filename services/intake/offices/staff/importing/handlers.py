@@ -117,7 +117,7 @@ async def _find_conflicts_with_account(
         return []
     for row in rows:
         try:
-            await require_no_self_grant(work, acting.caller, account, row.grants)
+            require_no_self_grant(acting.caller, account, row.grants)
         except SelfGrantForbidden as refused:
             problems.append((row.role_at, refused.code()))
     is_doubtful = fullest.iin not in table.confirmed_iins and _does_account_have_different_name(account, fullest.name)
