@@ -14,7 +14,7 @@ from services.commission.body.refusals import UnknownPerson
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.protocol.paper import require_paper_signatures_allowed
 from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_iins_of_officials, load_official_name
-from shared.case.policies import SelfGrantForbidden
+from shared.case.refusals import SelfGrantForbidden
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role

@@ -201,3 +201,9 @@ class BankAccountsWithheld(Forbidden):
 
 class RegistrationAnnulled(Refused):
     """The action on the case is rejected, because the case was registered under another person's id number (IIN) by mistake."""
+
+
+class SelfGrantForbidden(Refused, code="self-grant"):
+    """The user tried to give themselves a role or a seat on a commission."""
+
+    status = 422

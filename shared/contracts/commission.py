@@ -177,7 +177,7 @@ class ApplicationDetermined(AnswersObjections, SensitiveModel):
     - `step.outcome`: `granted` or `refused`.
     - `ground`: the legal ground for a refusal.
     - `gives`: the benefit that was granted.
-    - `late_payment_escalates`: the deadline of its payment goes into the work queues, under the policy `hearing`.
+    - `late_payment_escalates`: the deadline of its payment goes into the work queues. It may be false in older events.
     - `in_kind`: the goods that are provided instead of money.
     - `correction`: the reason for the change, if this decision replaces an earlier one.
     - `calculation`: what the procedure's rules advised, if it has any.

@@ -86,7 +86,7 @@ class ObjectionAnswer(Contract):
 
     `objection` is the id of the ApplicantObjected event.
 
-    `text` is null only if the policy `hearing` was switched off before the refusal, and the official gave no answer.
+    `text` is null only in events of release 1.3 and earlier, in which an official could refuse without an answer.
     """
 
     objection: UUID

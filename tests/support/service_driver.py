@@ -15,7 +15,6 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.loading import build_case, load_regulation_editions_for_events
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts import intake
 from shared.contracts.common import CaseFact, PublicFact
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
@@ -199,7 +198,7 @@ class ServiceDriver:
 
     async def switch_policy(self, provider: str, policy: str, *, on: bool = True) -> None:
         event = intake.PolicySet(happened_at=self.clock.at, provider=provider, policy=policy, on=on)
-        await self.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, event)
+        await self.deliver_event("intake", "policies", event)
 
     async def ask_to_withdraw(self, application: UUID) -> None:
         asked = intake.WithdrawalRequested(happened_at=self.clock.at, asked_through="cabinet")

@@ -11,7 +11,7 @@ from services.commission.body.commands import AppointMemberWithoutAccount
 from services.commission.body.domain import DecidingBody
 from services.commission.body.refusals import MemberHasAccount, MemberNumberRequired, MemberSeatedByName
 from shared.case.people.officials import load_iins_of_officials
-from shared.case.policies import SelfGrantForbidden
+from shared.case.refusals import SelfGrantForbidden
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext

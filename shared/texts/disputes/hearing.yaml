@@ -144,9 +144,9 @@ problems:
   hearing-not-required:
     title: {kk: Бұл істе тыңдау өткізілмейді, ru: В этом деле заслушивание не проводится, en: This case has no hearing}
     detail:
-      kk: Тыңдау ережесі өшірілген немесе заң бұл іс үшін тыңдауды көздемейді.
-      ru: Правило о заслушивании выключено, или закон не требует его для этого дела.
-      en: The policy on hearings is off, or the law requires none in this case.
+      kk: Заң бұл іс үшін тыңдауды көздемейді.
+      ru: Закон не требует заслушивания для этого дела.
+      en: The law requires none in this case.
     fix: {kk: Шешімді бірден қабылдаңыз., ru: Примите решение сразу., en: Decide at once.}
   no-refusal-announced:
     title: {kk: Бас тарту туралы алдын ала шешім жоқ, ru: Предварительного решения об отказе нет, en: No refusal has been announced}

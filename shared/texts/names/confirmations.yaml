@@ -1,4 +1,4 @@
-# The commands about money that wait for a second official under the policy four-eyes.
+# The commands about money that wait for a second official.
 account: {kk: Алушының банк шоты, ru: Счёт получателя, en: The recipient's bank account}
 cash: {kk: Қолма-қол төлеуге ауысу, ru: Переход на выплату наличными, en: A change to payment in cash}
 sent-back: {kk: Банк қайтарған төлем, ru: Возврат выплаты банком, en: A payment returned by the bank}

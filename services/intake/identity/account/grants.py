@@ -12,7 +12,7 @@ from services.intake.identity.account.refusals import (
     RoleRequiresStateBody,
 )
 from shared.case.people.providers import UnknownServiceProvider, load_kinds_of_deciding_bodies
-from shared.case.policies import SelfGrantForbidden
+from shared.case.refusals import SelfGrantForbidden
 from shared.identity.number import InvalidIdentificationNumber, parse_bin
 from shared.identity.roles import AGENCY_ROLES, AccountRoleGrant, Role
 from shared.identity.tokens import Caller

@@ -21,7 +21,7 @@ from services.intake.offices.staff.importing.refusals import FirstDayTooFar
 from services.intake.offices.staff.importing.table import StaffRow
 from services.intake.offices.staff.lookup import must_hide_name_and_email_of_account
 from shared.calendar.today import DEFAULT_TIME_ZONE
-from shared.case.policies import SelfGrantForbidden
+from shared.case.refusals import SelfGrantForbidden
 from shared.contracts.personal import Personal
 from shared.identity.names import can_be_same_person, measure_name_fullness
 from shared.kernel.commands.unit_of_work import UnitOfWork
