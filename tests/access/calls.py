@@ -27,7 +27,7 @@ SCENE_PARAMETERS = {"application", "draft", "evaluation", "sitting", "entitlemen
 SCENE_PARAMETERS |= {"provider", "body", "executor", "act", "digest", "step", "notice", "paper", "year", "confirmation"}
 SCENE_PARAMETERS |= {"office", "complaint", "call", "package"}
 """An operation whose path has one of these runs only in the scenes that have it."""
-DEFAULT_PARAMETERS = {"role": "executor", "of": "intake", "number": "1", "period": "2022", "name": "four-eyes"}
+DEFAULT_PARAMETERS = {"role": "executor", "of": "intake", "number": "1", "period": "2022"}
 DEFAULT_PARAMETERS |= {"ordinal": "1", "position": "1", "diagram": "directory"}
 DEFAULT_PARAMETERS |= {"since": "2015-01-01", "until": "2030-01-01"}
 DEFAULT_PARAMETERS |= {"digest": "0" * 64, "status": "1"}

@@ -173,8 +173,6 @@ intake:
   GET /new-year/{year}: head* operator
   GET /calendars/{name}/years/{year}: head* operator
   POST /calendars/{name}/amendments: operator
-  GET /policies: head* overseers
-  PUT /providers/{provider}/policies/{name}: operator
 
   GET /applications/{application}/history: provider-officials secretary auditor
   POST /applicants/searches: officials*

@@ -45,7 +45,6 @@ UNLISTED_COMMANDS = {
     r"intake/v1/procedures/.*/(amendments|values/checks)": "a procedure's values are checked and amended on their own page",
     r"commission/v1/procedures/.*/standard-terms.*": "a contract's standard terms have their own page",
     r"intake/v1/calendars/{name}/amendments": "the calendar has its own page, with a preview",
-    r"intake/v1/providers/{provider}/policies/{name}": "policies are switched on their own page",
     r"intake/v1/providers/{provider}/(imports|spendings).*": "an import of old work has its own page",
     r"commission/v1/calls/.*/orders-to-pay": "it answers with a file, and the table of a call's grants has its button",
     r"commission/v1/sittings/{sitting}/results.*": "the sitting's page has a table for it",

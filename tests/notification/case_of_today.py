@@ -94,13 +94,13 @@ class CaseOfToday:
         self.complete("sign-protocol", when, outcome="signed", part="member")
         return self
 
-    def grant(self, when: str = "2026-03-10 12:00", *, under_policy: bool = True, **gives: Any) -> CaseOfToday:
+    def grant(self, when: str = "2026-03-10 12:00", *, escalates: bool = True, **gives: Any) -> CaseOfToday:
         """Grant 15 MCI, and tell the applicant at once."""
         at = local_time(when)
         one_sum = {"what": "low-income", "count": "15", "sum": "64875.00", "total": "64875.00"}
         giving = Giving(**{**one_sum, "first": date(at.year, at.month, 1), **gives})
         step = self.case.build_step_completion_data("determine", at=at, outcome="granted")
-        self.add(ApplicationDetermined(happened_at=at, step=step, gives=giving, late_payment_escalates=under_policy))
+        self.add(ApplicationDetermined(happened_at=at, step=step, gives=giving, late_payment_escalates=escalates))
         self.complete("notify", when, "notification", outcome="granted")
         return self
 

@@ -123,8 +123,8 @@ class TestPayment:
         story.add(pay("2026-03-11 10:00"))
         assert list_tasks(story) == []
 
-    def test_decision_without_the_policy_has_a_date_but_no_task(self):
-        story = CaseOfToday().bring_to_decision().grant(under_policy=False)
+    def test_older_decision_has_a_date_but_no_task(self):
+        story = CaseOfToday().bring_to_decision().grant(escalates=False)
         assert find_payment_deadline(story.case).deadline.at == local_time("2026-03-17 18:30")
         assert list_tasks(story) == story.run_background_work("2026-04-13 09:00") == []
 

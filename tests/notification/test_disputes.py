@@ -7,9 +7,8 @@ import pytest
 
 from services.notification import main
 from shared.case.disputes.hearing_guard import build_intended_refusal_event
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts.commission import ApplicationDetermined, Giving
-from shared.contracts.intake import PolicySet, Representative, RepresentativeNamed
+from shared.contracts.intake import Representative, RepresentativeNamed
 from shared.identity.roles import Role
 from tests.notification.api_clients import connect
 from tests.notification.case_of_today import CaseOfToday, build_complaint
@@ -35,8 +34,6 @@ async def story(harness):
 
 @pytest.mark.parametrize(("outcome", "correction"), [("refused", REFUSAL), ("granted", GRANT)])
 async def test_notice_of_a_reconsidered_grant_waits_for_the_correction(harness, story, outcome, correction):
-    policy = PolicySet(happened_at=DECIDED_AT, provider=PROVIDER, policy="hearing", on=True)
-    await story.deliver(story._build_row("intake", SUBJECT_ID_OF_POLICY_EVENTS, 1, policy, await story.keys()))
     granted, corrected = [
         await story.build_step_done("commission", "determine", DECIDED_AT, outcome=one) for one in ("granted", outcome)
     ]

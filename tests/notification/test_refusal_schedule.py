@@ -8,9 +8,7 @@ from services.notification.deadline.refusal_schedule import (
     find_last_time_to_deliver_announcement,
 )
 from services.notification.queues.tasks import ALWAYS_OPEN
-from shared.case.policies import PolicySettings
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
-from shared.contracts.intake import PolicySet
 from tests.notification.case_of_today import CaseOfToday, announce, personal
 from tests.support.law_today import build_grant, local_time
 
@@ -37,15 +35,10 @@ def test_body_with_the_last_word_counts_back_from_the_total():
     }
 
 
-@pytest.mark.parametrize(
-    ("is_on", "now", "passed"),
-    [(True, "03-10 23:59", False), (True, "03-11 00:00", True), (False, "03-05 10:00", None)],
-)
-def test_policy_and_time_apply_when_the_schedule_is_read(is_on, now, passed):
-    event = PolicySet(happened_at=local_time("2026-03-04 10:00"), provider="ours", policy="hearing", on=is_on)
-    stored, policies = build_refusal_hearing_schedule(CaseOfToday().case), PolicySettings.from_events([event])
-    schedule = build_refusal_schedule_response(stored, policies, "ours", local_time(f"2026-{now}"))
-    assert (schedule and schedule.announce_by_passed) == passed
+@pytest.mark.parametrize(("now", "passed"), [("03-10 23:59", False), ("03-11 00:00", True)])
+def test_time_applies_when_the_schedule_is_read(now, passed):
+    stored = build_refusal_hearing_schedule(CaseOfToday().case)
+    assert build_refusal_schedule_response(stored, local_time(f"2026-{now}")).announce_by_passed == passed
 
 
 def test_objection_and_waiver_are_new_work_and_move_no_deadline():

@@ -32,7 +32,6 @@ HEALTHY_SYSTEM_RESPONSES = {
     "offices": [],
     "bodies": [],
     "commands": [],
-    "policies": [],
     "agencies": [],
     "backups": {"last": None},
 }
@@ -102,5 +101,5 @@ def portal_browser(api, **cookies):
 
 
 def operator_browser(**answers):
-    api, requests = stub_api(**{"policies": [], **answers})
+    api, requests = stub_api(**answers)
     return portal_browser(api, session=fake_token(role="operator")), requests

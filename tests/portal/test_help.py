@@ -13,9 +13,7 @@ import pytest
 from services.portal.help.links import GUIDE_SECTIONS_BY_PATH, find_help_section
 from services.portal.help.loading import GUIDE_LANGUAGES, GUIDE_NAMES, GUIDES_DIR, load_guide
 from services.portal.visit import TRANSLATIONS
-from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.commands import load_command_texts
-from tests.architecture.sources import ROOT
 from tests.browser.guide_shots import SCREENSHOTS_BY_PERSON
 from tests.portal.stubs import portal_browser, refuse_connection
 
@@ -37,8 +35,7 @@ def normalise_label(label: str) -> str:
 
 @cache
 def load_portal_texts() -> set[tuple[str, str]]:
-    policies = load_bundled_yaml(ROOT / "shared/texts/names/policies.yaml")
-    return {text for tree in (TRANSLATIONS, load_command_texts().model_dump(), policies) for text in find_texts(tree)}
+    return {text for tree in (TRANSLATIONS, load_command_texts().model_dump()) for text in find_texts(tree)}
 
 
 def find_unmatched_labels(kazakh_html: str, russian_html: str) -> set[str]:

@@ -208,19 +208,6 @@ async def test_cookies_that_are_no_tokens_leave_the_login_page_usable():
     assert (response.status_code, 'renewal=""' in response.headers["set-cookie"]) == (200, True)
 
 
-@pytest.mark.parametrize(("state", "sent"), [("on", True), ("off", False), ("", None), ("ON", None)])
-async def test_only_an_explicit_state_switches_a_policy(state, sent):
-    bodies = []
-
-    def record_body(request):
-        bodies.extend([json.loads(request.content)] if request.method == "PUT" else [])
-        return httpx.Response(422 if bodies else 404)
-
-    api = httpx.AsyncClient(transport=httpx.MockTransport(record_body), base_url="http://interface")
-    await portal_browser(api, session=fake_token()).post("/policies/sozak-social/four-eyes", data={"state": state})
-    assert bodies == [{"on": sent}]
-
-
 @pytest.mark.parametrize("cookie", ["a.WzFd.c", "қазақ", "x"])
 async def test_invalid_session_cookie_redirects_to_login(cookie):
     response = await portal_browser(stub_api(me=401)[0]).get(

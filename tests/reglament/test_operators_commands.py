@@ -181,21 +181,6 @@ class TestDiagnosticCommands:
         needs = {(need["server"], need["name"]): need["met"] for need in demo.run_json("check")}
         assert needs["PostgreSQL", "version"]
 
-    async def test_check_names_the_policies_that_are_off_and_still_succeeds(self, demo: RunningDemo) -> None:
-        switched = demo.run("policy", "set", "karaganda-region", "four-eyes", "on")
-        assert switched.stdout == "four-eyes is on for karaganda-region.\n"
-        try:
-            on = [(policy["provider"], policy["name"]) for policy in demo.run_json("policy", "list") if policy["on"]]
-            result = demo.run("check")
-        finally:
-            demo.run_json("policy", "set", "karaganda-region", "four-eyes", "off")
-        assert on == [("karaganda-region", "four-eyes")]
-        assert result.returncode == 0
-        (line,) = (line for line in result.stdout.splitlines() if line.startswith("! Policies, four-eyes: off for"))
-        assert "ulgi-district" in line
-        assert "sozak-social" not in line, "its act is repealed, and it has no cases"
-        assert "karaganda-region" not in line
-
     async def test_trace_shows_events_as_a_tree(self, demo: RunningDemo) -> None:
         (registered,) = demo.run_json("trace", CASE_NUMBER)["facts"]
         assert (registered["type"], registered["service"]) == ("ApplicationRegistered", "intake")
@@ -358,8 +343,10 @@ class TestBackupAndRestore:
     async def test_check_finds_a_dump_that_is_older_than_the_others(
         self, demo: RunningDemo, backup: Path, tmp_path: Path
     ) -> None:
-        assert demo.run("policy", "set", "karaganda-region", "four-eyes", "on").returncode == 0
-        assert demo.run("policy", "set", "karaganda-region", "four-eyes", "off").returncode == 0
+        async with httpx.AsyncClient(base_url=demo.system.url) as http:
+            operator = Client(http, InstallationHome.open(demo.system.home).issue_operator_token())
+            official = {"number": "900101800019", "name": "Ерлан Ахметов", "grants": [{"role": "auditor"}]}
+            await operator.command("/api/intake/v1/accounts", official)
         assert demo.run("verify").returncode == 0  # It waits until the other services have the new events.
         dump = Path(demo.run("backup", str(tmp_path / "series"), "--keep", "1").stdout.splitlines()[0])
         for file in backup.glob("services/intake.*"):  # noqa: ASYNC240

@@ -33,10 +33,6 @@ async def post_from(http: httpx.AsyncClient, address: str, path: str, **body: An
     return await http.post(PREFIX + path, json=body, headers=headers)
 
 
-async def set_strong_login(operator: Client, provider: str, *, on: bool) -> None:
-    await operator.command(f"{PREFIX}/providers/{provider}/policies/strong-login", {"on": on}, method="PUT")
-
-
 def get_outcome(response: httpx.Response) -> str:
     return response.json()["code"] if response.is_error else "ok"
 

@@ -4,9 +4,9 @@ commands:
     routine: true
     title: {kk: "Істі көшіруді болдырмау", ru: "Отменить перенос дела", en: "Reverse the takeover of the case"}
     effect:
-      kk: Іс кабинеттен, журналдан және есептерден алынады, оның сомалары бюджеттен шығарылады. Содан кейін түзетілген жолды қайта жүктеуге болады. Екінші қызметкер ережесі қосылса, көмекті не шартты болдырмау ол растағаннан кейін ғана орындалады.
-      ru: Дело исчезнет из кабинета, журнала и отчётов, а его суммы — из бюджета. Затем исправленную строку можно загрузить заново. Если включено правило второго сотрудника, помощь или договор отменяются только после его подтверждения.
-      en: The case leaves the cabinet, the register and the reports, and its sums leave the budget. You can then import the corrected row. If the office requires a second official, a benefit or a contract is reversed only after their approval.
+      kk: Іс кабинеттен, журналдан және есептерден алынады, оның сомалары бюджеттен шығарылады. Содан кейін түзетілген жолды қайта жүктеуге болады. Көмекті не шартты болдырмау екінші қызметкер растағаннан кейін ғана орындалады.
+      ru: Дело исчезнет из кабинета, журнала и отчётов, а его суммы — из бюджета. Затем исправленную строку можно загрузить заново. Помощь или договор отменяются только после подтверждения второго сотрудника.
+      en: The case leaves the cabinet, the register and the reports, and its sums leave the budget. You can then import the corrected row. A benefit or a contract is reversed only after a second official's approval.
     done: {kk: "Көшіруді болдырмау туралы сұрау жазылды", ru: "Запрос на отмену переноса записан", en: "The request to reverse is recorded"}
     fields:
       reason: {title: {kk: "Жолда не қате", ru: "Что в строке неверно", en: "What is wrong in the row"}}

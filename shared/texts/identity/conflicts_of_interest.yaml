@@ -72,18 +72,18 @@ problems:
       ru: Вы регистрировали или проверяли это дело, поэтому не можете принимать по нему решение
       en: You registered or checked this case, so you cannot decide it
     fix:
-      kk: Бұл мекемеде міндеттер бөлінген. Шешімді дәл осындай рөлі бар әріптесіңіз қабылдайды; ондай әріптес болмаса, рөлді басқа адамға оператор береді.
-      ru: В этом учреждении обязанности разделены. Решение примет коллега с той же ролью; если такого нет, оператор выдаст роль другому человеку.
-      en: This office separates duties. A colleague with the same role decides; if there is none, the operator gives the role to somebody else.
+      kk: Шешімді дәл осындай рөлі бар әріптесіңіз қабылдайды; ондай әріптес болмаса, рөлді басқа адамға оператор береді.
+      ru: Решение примет коллега с той же ролью; если такого нет, оператор выдаст роль другому человеку.
+      en: A colleague with the same role decides; if there is none, the operator gives the role to somebody else.
   decider-may-not-pay:
     title:
       kk: Бұл іс бойынша шешімді сіз қабылдадыңыз, сондықтан төлемді жүргізе алмайсыз
       ru: Вы принимали решение по этому делу, поэтому не можете проводить выплату
       en: You decided this case, so you cannot pay it
     fix:
-      kk: Бұл мекемеде міндеттер бөлінген. Шотты көрсетуді және төлеуді шешімге қатыспаған орындаушы жасайды.
-      ru: В этом учреждении обязанности разделены. Указать счёт и выплатить может исполнитель, который не участвовал в решении.
-      en: This office separates duties. An executor who took no part in the decision can enter the account and pay.
+      kk: Шотты көрсетуді және төлеуді шешімге қатыспаған орындаушы жасайды.
+      ru: Указать счёт и выплатить может исполнитель, который не участвовал в решении.
+      en: An executor who took no part in the decision can enter the account and pay.
   self-grant:
     title:
       kk: Өзіңізге рөл немесе органдағы орын бере алмайсыз

@@ -126,6 +126,6 @@ problems:
   member-number-required:
     title: {kk: ЖСН көрсетіңіз, ru: Укажите ИИН, en: Give the IIN}
     fix:
-      kk: Міндеттерді бөлу ережесі қосылған. Істі тексерген адам ол бойынша дауыс бермеуі үшін ЖСН керек.
-      ru: Включено разделение обязанностей. ИИН нужен, чтобы тот, кто проверял дело, не голосовал по нему.
-      en: This office separates duties. The IIN is needed so that nobody votes on a case that they have checked.
+      kk: Істі тексерген адам ол бойынша дауыс бермеуі үшін ЖСН керек.
+      ru: ИИН нужен, чтобы тот, кто проверял дело, не голосовал по нему.
+      en: The IIN is needed so that nobody votes on a case that they have checked.

@@ -218,13 +218,12 @@ class TestProcedureWithoutCorrections:
         assert (refused.status_code, refused.json()["code"]) == (409, "not-provided-for")
 
 
-async def test_undelivered_request_costs_the_applicant_nothing(correctable_case: CorrectableCase, monkeypatch) -> None:
+async def test_undelivered_request_costs_the_applicant_nothing(correctable_case: CorrectableCase) -> None:
     case, counter = correctable_case, correctable_case.counter
     case.set_clock(25, 15)
     await case.request_corrections()
     case.set_clock(29, 11)
     assert (await case.submit_corrections()).is_client_error
-    monkeypatch.setitem(counter.client.headers, "Reglament-Policy", "delivery")
     body = {"ground": "incomplete-package", "reasons": "Түзетілмеді."}
     for route in ("refusal", "hearing/announcements"):
         refusal = await counter.post(f"/applications/{case.application}/{route}", body, Role.EXECUTOR)

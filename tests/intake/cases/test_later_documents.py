@@ -119,7 +119,6 @@ async def test_later_documents_are_refused_if_the_procedure_has_no_such_step(cou
     assert (refused.status_code, refused.json()["code"]) == (409, "no-such-step")
 
 
-async def test_undelivered_request_cannot_be_missed(admitted_case: AdmittedCase, monkeypatch) -> None:
+async def test_undelivered_request_cannot_be_missed(admitted_case: AdmittedCase) -> None:
     admitted_case.set_clock(30, 10)
-    monkeypatch.setitem(admitted_case.counter.client.headers, "Reglament-Policy", "delivery")
     assert (await admitted_case.record_missed()).json()["code"] == "notice-not-delivered-yet"

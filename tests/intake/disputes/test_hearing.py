@@ -47,7 +47,6 @@ def set_clock(counter: IntakeClient, moment: str) -> None:
 
 async def register(counter: IntakeClient, moment: str, procedure: str = PROCEDURE) -> str:
     set_clock(counter, moment)
-    await counter.operator.command(f"/api/intake/v1/providers/{PROVIDER}/policies/hearing", {"on": True}, method="PUT")
     body = package_body(procedure=procedure, receipt=local_time(moment).isoformat())
     body["project"] |= {"title": moment, "amount": "100000"}
     body["documents"][0]["sheets"] = local_time(moment).month  # the same package is not registered twice

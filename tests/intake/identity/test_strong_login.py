@@ -1,14 +1,21 @@
-"""The `strong-login` policy: a password alone opens no official's account, and common passwords are refused."""
+"""A password alone opens no official's account, and common passwords are refused."""
 
 import asyncio
+from datetime import timedelta
+from functools import partial
+from pathlib import Path
 from typing import Any
 from uuid import UUID
 
+import asyncpg
 import pytest
 
+from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Answered, Client
+from services.intake import main
 from services.intake.identity.account.strong_login import tickets
 from services.intake.identity.account.strong_login.handlers import load_second_factor
+from shared.identity.passwords import hash_password
 from tests.intake.intake_client import IIN, PREFIX, IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
 from tests.support.login_attempts import (
@@ -19,7 +26,6 @@ from tests.support.login_attempts import (
     get_outcome,
     new_address,
     new_iin,
-    set_strong_login,
 )
 
 MINE = f"{PREFIX}/accounts/me/second-factor"
@@ -32,31 +38,37 @@ async def assert_refused(client: Client, path: str, body: Any = None, *, code: s
     return dict(refusal.value.problem)
 
 
+async def replace_password_hash(official: Official, password_hash: str, age: timedelta = timedelta()) -> None:
+    """Store the hash as an earlier release may have left it."""
+    await official.counter.node.store.pool.execute(
+        "with old as (delete from credentials where account = $1 returning id)"
+        " insert into credentials(id, account, hash, at) select id, $1, $2, now() - $3::interval from old",
+        UUID(official.account),
+        password_hash,
+        age,
+    )
+
+
 @pytest.fixture
 async def head(counter: IntakeClient) -> Official:
-    """The head of a provider that has the policy on."""
-    await set_strong_login(counter.operator, PROVIDER, on=True)
     return await Official.create(counter)
 
 
 class TestWhoIsCovered:
-    async def test_policy_covers_the_provider_its_offices_and_roles_without_a_provider(
-        self, counter: IntakeClient
-    ) -> None:
-        await set_strong_login(counter.operator, "sozak-social", on=True)
+    async def test_every_role_that_works_on_cases_needs_a_second_factor(self, counter: IntakeClient) -> None:
         expected = {
             ("executor", "sozak-social"): "second-factor-not-set-up",
             ("chancellery", "akim/taukent"): "second-factor-not-set-up",
             ("member", None): "second-factor-not-set-up",
             ("auditor", None): "second-factor-not-set-up",
             ("operator", PROVIDER): "second-factor-not-set-up",
-            ("executor", PROVIDER): "ok",
+            ("evaluator", None): "ok",
         }
         officials = {grant: await Official.create(counter, *grant) for grant in expected}
         assert {grant: get_outcome(await official.log_in()) for grant, official in officials.items()} == expected
 
-    async def test_password_session_does_not_gain_a_covered_role(self, counter: IntakeClient, head: Official) -> None:
-        official = await Official.create(counter, "executor", "sozak-social")
+    async def test_password_session_does_not_gain_a_covered_role(self, counter: IntakeClient) -> None:
+        official = await Official.create(counter, "evaluator", None)
         session = (await official.log_in()).json()
         await counter.operator.command(
             f"{PREFIX}/accounts/{official.account}/grants", {"role": "executor", "provider": PROVIDER}
@@ -129,11 +141,14 @@ class TestSecondFactor:
         assert get_outcome(await head.log_in(code=third)) == "second-factor-wrong"
         assert get_outcome(await head.log_in(code=renewed["recovery_codes"][0])) == "ok"
 
-    async def test_factor_is_optional_only_without_the_policy(self, counter: IntakeClient, head: Official) -> None:
+    async def test_factor_is_optional_only_for_a_role_that_needs_none(
+        self, counter: IntakeClient, head: Official
+    ) -> None:
         client = head.make_client(await head.enrol())
         proof = {"password": PASSWORD, "code": head.recovery_codes[0]}
         await assert_refused(client, f"{MINE}/removal", proof, code="second-factor-required-by-policy", status=409)
-        await set_strong_login(counter.operator, PROVIDER, on=False)
+        grants = {"grants": [{"role": "evaluator"}]}
+        await counter.operator.command(f"{PREFIX}/accounts/{head.account}/grants", grants, method="PUT")
         assert get_outcome(await head.log_in()) == "second-factor-needed"
         await client.command(f"{MINE}/removal", proof)
         session = (await head.log_in()).json()
@@ -181,15 +196,61 @@ class TestSecondFactor:
         assert not await node.store.pool.fetch("select from known_sources where account::text = $1", head.account)
 
 
+class TestFirstEnrolment:
+    @pytest.fixture
+    async def idle_head(self, head: Official) -> Official:
+        """A head who has not set up a second factor within a week of choosing a password."""
+        password_hash = await hash_password(PASSWORD)
+        await replace_password_hash(head, password_hash, age=timedelta(days=7, minutes=1))
+        return head
+
+    async def test_old_password_needs_the_operators_code(self, counter: IntakeClient, idle_head: Official) -> None:
+        refused = await idle_head.log_in()
+        assert (get_outcome(refused), refused.json().get("ticket")) == ("second-factor-needs-operator-code", None)
+        code = (await counter.operator.command(f"{PREFIX}/accounts/{idle_head.account}/codes"))["code"]
+        await idle_head.post("/accounts/passwords", number=idle_head.number, code=code, password=PASSWORD)
+        assert (await idle_head.enrol())["token"]
+
+    @pytest.mark.parametrize(("days", "outcome"), [(29, "not-set-up"), (31, "needs-operator-code")])
+    async def test_old_password_is_enough_for_30_days_after_the_upgrade(
+        self, counter: IntakeClient, idle_head: Official, postgres: EmbeddedPostgres, days: int, outcome: str
+    ) -> None:
+        migration = (Path(main.__file__).parent / "migrations/0019_second_factor_deadline.sql").read_text()
+        database = await counter.node.store.pool.fetchval("select current_database()")
+        owner = await asyncpg.connect(postgres.build_database_dsn(database))
+        await owner.execute(migration[migration.index("insert") :])
+        await owner.execute("update second_factor_deadline set at = at - $1::interval", timedelta(days=days))
+        response = await idle_head.log_in()
+        await owner.execute("delete from second_factor_deadline")
+        await owner.close()
+        assert get_outcome(response) == f"second-factor-{outcome}"
+
+    async def test_reset_lets_an_old_password_enrol_again(self, counter: IntakeClient, head: Official) -> None:
+        await head.enrol()
+        await replace_password_hash(head, await hash_password(PASSWORD), age=timedelta(days=90))
+        await counter.operator.command(f"{PREFIX}/accounts/{head.account}/second-factor/reset")
+        assert get_outcome(await head.log_in()) == "second-factor-not-set-up"
+
+
 class TestCommonPasswords:
+    async def test_weak_old_password_logs_in_and_asks_for_a_new_one(self, head: Official) -> None:
+        await replace_password_hash(head, await hash_password("basketball"))
+        log_in = partial(head.log_in, password="basketball")
+        enrolled = await head.enrol((await log_in()).json()["ticket"])
+        first, second, third, *_ = head.recovery_codes
+        in_two_steps = await head.post("/sessions/second-factor", ticket=(await log_in()).json()["ticket"], code=first)
+        sessions = (enrolled, in_two_steps.json(), (await log_in(code=second)).json())
+        assert [session["password_is_weak"] for session in sessions] == [True] * 3
+        change = {"old": "basketball", "new": PASSWORD}
+        await head.make_client(enrolled).command(f"{PREFIX}/accounts/me/password", change)
+        assert (await head.log_in(code=third)).json()["password_is_weak"] is False
+
     async def test_operator_cannot_set_one(self, counter: IntakeClient, head: Official) -> None:
         path, refused = f"{PREFIX}/accounts/{head.account}/password", {"code": "password-guessable", "status": 422}
         for password in ("1234567890", "basketball", f"my number {head.number}", "Мұқанова1985!", "Karaganda-head1"):
             await assert_refused(counter.operator, path, {"password": password}, **refused)
         newcomer = {"number": new_iin(), "name": "Ерлан Сағатов", "password": "football123"}
         await assert_refused(counter.operator, f"{PREFIX}/accounts", newcomer, **refused)
-        elsewhere = {**newcomer, "grants": [{"role": "executor", "provider": "sozak-social"}]}
-        await counter.operator.command(f"{PREFIX}/accounts", elsewhere)
 
     async def test_official_cannot_choose_one(self, counter: IntakeClient, head: Official) -> None:
         client, change = head.make_client(await head.enrol()), {"old": PASSWORD, "new": "liverpool1"}

@@ -207,11 +207,8 @@ class TestImporting:
         assert (await counter.post("/accounts/passwords", body)).is_success
 
     @pytest.mark.real_subprocess
-    async def test_self_grant_under_separate_duties_refuses_the_whole_table(self, counter: IntakeClient) -> None:
+    async def test_self_grant_refuses_the_whole_table(self, counter: IntakeClient) -> None:
         operator = await counter.create_official(IINS[1], AccountRoleGrant(role=Role.OPERATOR))
-        headers = counter.auth_headers(Role.OPERATOR, None) | {"Idempotency-Key": "on"}
-        policy = f"{PREFIX}/providers/{PROVIDER}/policies/separate-duties"
-        assert (await counter.client.put(policy, json={"on": True}, headers=headers)).is_success
         table = build_table(f"head;{PROVIDER}", f"executor;{PROVIDER}")
         refused = (await send_table(counter, table, caller=operator, same_people=IINS[1])).json()
         assert [(error["pointer"], error["code"]) for error in refused["errors"]] == [("/file/C3", "self-grant")]

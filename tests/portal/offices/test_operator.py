@@ -251,18 +251,16 @@ async def test_system_page_names_the_agencies_that_get_no_events():
 
 
 async def test_system_page_counts_every_warning():
-    """The backup is missing, the act has no call, and its office has no address and lacks two policies."""
+    """The backup is missing, the act has no call, and its office has no address."""
     procedure = {"code": "abai-2027/ideas", "provider": "abai", "short": NAMES, "provider_title": NAMES, "calls": []}
-    policy = {"provider": "abai", "provider_title": NAMES, "is_provider_active": True, "is_recommended": True}
     responses = {
         "acts": [{"procedures": [procedure | {"in_force": True, "interval": {}}], "figures": []}],
         "offices": [{"office": "abai", "title": "Абай", "address": None}],
-        "policies": [policy | {"title": title, "on": False} for title in ("Four eyes", "Hearing")],
     }
     operator = portal_browser(stub_api(**HEALTHY_SYSTEM_RESPONSES | responses)[0], session=fake_token(role="operator"))
     page = parse_html((await operator.get("/system?lang=en")).text)
-    assert len(select_elements(page, "#warnings tr")) == 4
-    assert read_text(select_elements(page, ".now h2")[0]) == "Needs attention: 4"
+    assert len(select_elements(page, "#warnings tr")) == 3
+    assert read_text(select_elements(page, ".now h2")[0]) == "Needs attention: 3"
 
 
 async def test_system_page_shows_an_unreachable_service():
