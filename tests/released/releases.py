@@ -4,7 +4,8 @@ import json
 from pathlib import Path
 from typing import Any
 
-RELEASES = [Path(__file__).with_name(commit) for commit in ("d7efafa", "dd443b40", "6d8ba1e1", "64a31c42", "d9ed6dd4b")]
+RELEASED_COMMITS = ("d7efafa", "dd443b40", "6d8ba1e1", "64a31c42", "d9ed6dd4b", "7fbffec6d")
+RELEASES = [Path(__file__).with_name(commit) for commit in RELEASED_COMMITS]
 """Oldest first."""
 RELEASES_WITHOUT_OPEN_LISTS = ("d7efafa", "dd443b40")
 """These releases described even the lists of values that were meant to grow as closed. Do not add to this."""
