@@ -19,7 +19,12 @@ from services.commission.waiting.pay_lists import list_pay_lists_to_send
 from services.commission.waiting.projections import query_contracts_to_settle
 from shared.case.case import Case
 from shared.case.excerpts import load_case_excerpts
-from shared.case.people.parties import CallerIdentity, is_caller_party_to_case, load_ids_that_make_official_a_party
+from shared.case.people.parties import (
+    PARTY_EVENT_TYPES,
+    CallerIdentity,
+    is_caller_party_to_case,
+    load_ids_that_make_official_a_party,
+)
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -57,7 +62,8 @@ async def _load_confirmations(
     await work.prefetch_events((), map(ConfirmationRequest.create_id, ids))
     waiting = [await load_confirmation_request(work, id) for id in ids]
     of_others = [request for request in waiting if request.requested_by != identity.caller.account]
-    cases = await load_case_excerpts(work, filter(None, (request.proposal.application for request in of_others)))
+    applications = filter(None, (request.proposal.application for request in of_others))
+    cases = await load_case_excerpts(work, applications, PARTY_EVENT_TYPES)
     own_cases = {id for id, case in cases.items() if await is_caller_party_to_case(work, identity, case)}
     requests = [request for request in of_others if request.proposal.application not in own_cases]
     pay_lists = {id for id, entry in queue.waiting.items() if entry.kind == "pay-list"}

@@ -14,7 +14,7 @@ from shared.case.people.officials import load_iins_of_officials
 from shared.case.people.representation import list_representatives
 from shared.case.projections import ProjectionContext
 from shared.case.refusals import OfficialIsPartyToCase
-from shared.contracts.intake import ApplicationAdmitted
+from shared.contracts.intake import ApplicationAdmitted, RepresentativeNamed
 from shared.contracts.people import PeopleProposed, part_of
 from shared.contracts.recalculations import BenefitRecalculated, ReductionIntended
 from shared.identity.digests import compute_iin_or_bin_digest
@@ -24,6 +24,8 @@ from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.read_scope import fetch_once_per_scope
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 
+PARTY_EVENT_TYPES = (RepresentativeNamed, BenefitRecalculated, ReductionIntended, ApplicationAdmitted, PeopleProposed)
+"""The event types that an excerpt of a case needs to tell who its parties are."""
 RECIPIENT_LISTS_NAMING_PERSON_SQL = (
     "select distinct split_part(subject, ':', 1) as application from events where type = 'PeopleListed'"
     " and jsonb_path_query_array(data::jsonb, '$.people[*].person') @> to_jsonb($1::text)"

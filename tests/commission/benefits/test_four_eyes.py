@@ -127,6 +127,8 @@ async def test_list_of_people_is_paid_and_returned_only_with_confirmation(distri
     district.set_date(5, 5)
     await office.post_ok(EXECUTOR, f"/lists/{listed}/payment")
     assert await office.get_refused(EXECUTOR, f"/lists/{listed}/pay-list.xlsx") == "not-paid-yet"
+    [waiting] = (await office.get_json(HEAD, "/current-work"))["groups"]
+    assert (waiting["kind"], [item["application"] for item in waiting["items"]]) == ("confirmation", [str(listed)])
     await district.record_circumstance(1, "2016-05-02")
     assert [line["account"] for line in (await confirm_only_request(district))["lines"]] == [
         make_fictional_iban(IINS[0])
