@@ -21,7 +21,7 @@ async def report_debt_notices(reporter: Reporter, record: NoticeRecord) -> None:
     """They are read from the clerks' list, so a debt that waits for a delivery must have given a clerk that task."""
     for name, cases in record.world.chains.items():
         if cases[0].kind == "calculated":
-            is_needed = reporter.oracle.may_owe_under_policy(name)
+            is_needed = reporter.oracle.may_owe(name)
             reporter.oracle.assume_any(
                 name, await _list_possible_states(record, cases) if is_needed else [DebtNotices()]
             )

@@ -89,9 +89,8 @@ class Ending:
         for names in (FORWARD_COMMANDS, LAST_RESORT_COMMANDS):
             if await self._do(await self.progress.find_next_step(case, names)):
                 return True
-        for official in OFFICIALS:
-            if await self._do(await self.progress.find_command(official, f"commission {case.name}", CORRECTIONS)):
-                return True
+        if await self._do(await self.progress.find_command("head", f"commission {case.name}", CORRECTIONS)):
+            return True
         for other in others:
             if await self._do(await self.progress.find_next_step(other, COMMANDS_BEFORE_SITTING)):
                 return True
@@ -118,7 +117,7 @@ class Ending:
         return True
 
     async def _name_executor(self, kind: str, official: str) -> None:
-        """`separate-duties` may bar the present executor, and a call's applications must reach one sitting together."""
+        """The present executor may be barred, and a call's applications must reach one sitting together."""
         enter = {"executor": self.world.office.accounts[official]}
         for case in [case async for case in self._iter_unfinished_cases() if case.kind == kind]:
             await self.player.play(Move("name-executor", at=f"intake {case.name}", enter=enter))
@@ -130,8 +129,7 @@ class Ending:
         vote = (await self.world.load(case)).get_latest_event(ApplicationDecided)
         if held and vote and vote.gives and vote.gives.what != held.what:
             self.benefit_to_propose[case.name] = held.what
-            for official in OFFICIALS:
-                await self._do(await self.progress.find_command(official, f"commission {case.name}", ("send-back",)))
+            await self._do(await self.progress.find_command("head", f"commission {case.name}", ("send-back",)))
 
     async def _clear_agendas(self, kind: str) -> None:
         """Start again at one new sitting. The old one may lack a quorum, or have only a part of a call's applications.

@@ -105,7 +105,7 @@ class Reporter:
     requests: dict[str, Fact] = field(default_factory=dict)
     exclusions: Exclusions = field(default_factory=Exclusions)
     is_budget_cut: bool = False
-    was_four_eyes_on: bool = False
+    _was_request_rejected: bool = False
     _registration: tuple[str, Json] = ("", {})
     _payment_entered_on: date | None = None
     _case_by_won_complaint: dict[str, KnownCase] = field(default_factory=dict)
@@ -123,9 +123,9 @@ class Reporter:
     def __post_init__(self) -> None:
         self.tell("enter_poverty_line", since=str(self.world.today), tenge=POVERTY_LINES[0])
 
-    @property
-    def may_undoing_wait(self) -> bool:
-        return self.was_four_eyes_on or self.is_budget_cut
+    async def may_undoing_wait(self) -> bool:
+        """It waits for money, or for a second official who has not confirmed it."""
+        return self.is_budget_cut or self._was_request_rejected or bool(await self.world.list_waiting_requests())
 
     def tell(self, name: str, case: str = "", /, is_late: bool = False, **body: Any) -> None:
         (self.oracle.send if is_late else self.oracle.accept)(Fact(name, self.world.today, case, body))
@@ -155,13 +155,15 @@ class Reporter:
         fact = self._build_fact(move, offer, body)
         self.exclusions.note_command(move.do, fact.case, body)
         fact = await self._follow_demand_command(move, fact)
-        if move.do in COMMANDS_THAT_MAY_WAIT and self.was_four_eyes_on and await self._note_new_requests(fact):
+        if move.do in COMMANDS_THAT_MAY_WAIT and await self._note_new_requests(fact):
             return
         match move.do:
             case "register" | "register-again":
                 self.expect_case("register", body)
             case "set-budget":
                 self.is_budget_cut = True
+            case "reject-request":
+                self._was_request_rejected = True
             case "apply-corrected-figures":
                 self._is_raising_to_figures = True
             case "strike-person":
@@ -230,12 +232,12 @@ class Reporter:
             self.oracle.deliver_some()
             return
         self._is_raising_to_figures = False
-        may_wait = self.may_undoing_wait
+        may_wait = bool(self._case_by_won_complaint) and await self.may_undoing_wait()
         self.oracle.deliver_all(await self._list_waiting_complaints(may_wait), may_wait)
 
     async def _list_waiting_complaints(self, may_wait: bool) -> set[str]:
         """Return the won complaints whose undoing is an official's task."""
-        requests = await self.world.list_waiting_requests() if may_wait and self._case_by_won_complaint else []
+        requests = await self.world.list_waiting_requests() if may_wait else []
         queued = {self._complaint_by_request.get(one["id"]) for one in requests}
         return {
             key

@@ -32,7 +32,7 @@ QUEUES = (
     ("official", "queues/secretary"),
     *((member, "queues/member") for member in ("chair", "deputy", "member")),
     *((chair, "queues/chair") for chair in ("chair", "deputy")),
-    *((worker, "work") for worker in ("colleague", "substitute", "institute", *EXPERTS)),
+    *((worker, "work") for worker in ("colleague", "substitute", "head", "institute", *EXPERTS)),
 )
 
 
@@ -99,7 +99,8 @@ async def check_offers(player: Player) -> None:
             ("take-stop-back", "benefit", is_running and known.kind != "list"),
         ):
             if is_possible and not player.reporter.is_budget_cut:
-                offers = await world.fetch_offers("substitute", f"{place} {known.name}", partial(eq, command))
+                actor = "head" if command == "grant-service" else "substitute"
+                offers = await world.fetch_offers(actor, f"{place} {known.name}", partial(eq, command))
                 if all(offer["name"] != command for offer in offers):
                     player.reporter.oracle.miss(Fact(FACT_BY_COMMAND[command], world.today, known.name, {}))
 
@@ -224,7 +225,7 @@ async def _compare_with_model(player: Player, chain: Chain, is_final: bool) -> N
         "is_under_review": any(audited.known.id in str(reviews) for audited in chain),
         "is_provisional": any(_has_provisional_month(audited) for audited in chain),
         "is_final": is_final,
-        "may_wait": player.reporter.may_undoing_wait,
+        "may_wait": await player.reporter.may_undoing_wait(),
     }
     player.reporter.oracle.compare(Fact(first.kind, player.world.today, first.chain, shown))
 

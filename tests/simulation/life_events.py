@@ -134,8 +134,8 @@ class LifeEvents:
     def _raise_unconfirmed(self) -> Iterator[Move]:
         """The raise takes back a reduction's debt, which would have been withheld."""
         recalculations = [sent.move for sent in self.progress.player.sent if sent.move.do == "recalculate-benefit"]
-        yield Move("policy", enter={"four-eyes": True})
-        yield from self._decide_recalculation(self.case.name, recalculations[-1].enter | {"answers.income": "0"})
+        for move in self._decide_recalculation(self.case.name, recalculations[-1].enter | {"answers.income": "0"}):
+            yield replace(move, hold=True)
         yield from self._pay_next_month()
         yield Move("confirm-request", "colleague", "request 1")
 

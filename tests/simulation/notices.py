@@ -75,20 +75,14 @@ class NoticeRecord:
     crossed: dict[str, str] = field(default_factory=dict)
     moved_days: set[date] = field(default_factory=set)
     situations: Counter[str] = field(default_factory=Counter)
-    _policies: dict[str, bool] = field(default_factory=dict)
     _hand_overs: dict[str, Delivery] = field(default_factory=dict)
     _recorded: set[str] = field(default_factory=set)
     _papers: dict[str, date] = field(default_factory=dict)
     _replies: dict[str, date] = field(default_factory=dict)
     _questions: set[str] = field(default_factory=set)
     _contestable: dict[str, Notice] = field(default_factory=dict)
-    _is_policy_in_transit: bool = False
     _records_in_transit: set[str] = field(default_factory=set)
     _seen_events: int = 0
-
-    def switch_policy(self, policy: str, is_on: bool) -> None:
-        self._policies[policy] = is_on
-        self._is_policy_in_transit = True
 
     def note_command(self, move: Move, offer: Json, body: Json) -> None:
         self.crossed.clear()
@@ -141,7 +135,6 @@ class NoticeRecord:
                 self._note_delivery(case, event, str(row.id))
         self._seen_events = len(system.network.published)
         if system.is_settled:
-            self._is_policy_in_transit = False
             self._records_in_transit.clear()
             self.known_cabinets = dict.fromkeys(self.cabinets, self.world.today) | self.known_cabinets
 
@@ -193,17 +186,17 @@ class NoticeRecord:
             await self._check_loss(case, "complaint", notice)
         if event["type"] == "DemandIntended" and event["review"] and not self._records_in_transit:
             await self._check_loss(case, "report", self.limits.get(_build_report_key(case, event)))
+        if event.get("refusing_step") == "check" and not self._records_in_transit:
+            await self._check_loss(case, "corrections", self.limits.get((case.name, "corrections")))
         for right in self._list_lost_rights(event):
             await self._check_loss(case, right, self.limits.pop((case.name, right), None))
 
     def _list_lost_rights(self, event: Json) -> list[str]:
-        """Without the policy `hearing`, a refusal waits for no time limit."""
-        refusal = ["refusal"] if self._policies.get("hearing") else []
         match event:
             case {"type": "ApplicationRefused"}:
-                return [*refusal, "corrections"]
+                return ["refusal", "corrections"]
             case {"type": "ApplicationDetermined" | "ProtocolApproved", "outcome": "refused"}:
-                return refusal
+                return ["refusal"]
             case {"type": "GrantRevoked"}:
                 return ["revocation"]
             case {"type": "BenefitRecalculated", "announcement": str()}:
@@ -218,14 +211,11 @@ class NoticeRecord:
 
     async def _check_loss(self, case: KnownCase, right: str, notice: Notice | None) -> None:
         """A service cannot obey what has not reached it. If a decision crosses a hand-over, the head must review it."""
-        if notice is None or self._is_policy_in_transit:
+        if notice is None:
             return
         cabinet_since = self.cabinets.get(case.applicant, date.max)
         could_log_in = cabinet_since <= notice.sent_on  # A cabinet that is opened later delivers nothing.
         delivery = self.find_delivery(notice, cabinet_since if could_log_in else None, before_last_mail=True)
-        if not self._policies.get("delivery"):
-            self.situations["lost untold, without the policy"] += delivery is None
-            return
         end = delivery and await self._count_time_limit(right, delivery.day)
         is_over = end and (notice.id in self._replies or self.world.office.system.clock.at >= end)
         if not is_over and notice.id in self._records_in_transit:

@@ -34,8 +34,12 @@ ROLES_BY_OFFICIAL = {
     "institute": (Role.INSTITUTE_HEAD,),
     **dict.fromkeys(EXPERTS, (Role.INSTITUTE_EXPERT,)),
     "auditor": (Role.AUDITOR,),
+    "head": (Role.HEAD,),
 }
-"""Three hold all the office's roles, so one request finds all its work. The substitute acts if the others are barred."""
+"""Three hold all the office's roles, so one request finds all its work. The substitute acts if the others are barred.
+
+The head neither checks nor pays, and so may decide every case.
+"""
 SEAT_BY_OFFICIAL = {"chair": "chair", "deputy": "deputy", "member": "member", "official": "secretary"}
 BUDGET_TENGE = "20000000"
 BUDGET_YEARS = (2026, 2027)
@@ -115,6 +119,7 @@ async def open_office(system: SimulatedSystem) -> Office:
     """Set the office up, and save that state for `restore_state`."""
     office = Office(system)
     office.tokens["operator"] = office.issue_token(str(uuid4()), AccountRoleGrant(role=Role.OPERATOR))
+    office.tokens["server"] = system.home.issue_operator_token(TOKEN_LIFETIME)
     editions = [build_edition(kind) for kind in SOURCE_BY_KIND]
     await publish_editions(system.nodes["intake"], editions)
     await system.settle()

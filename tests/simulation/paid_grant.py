@@ -35,10 +35,10 @@ class Grant:
         assert (history.violation, history.moves) == (None, moves)
         return cls(history.player)
 
-    async def attempt(self, command: str, at: str = "intake A", by: str = "official", **enter: object) -> bool:
+    async def attempt(self, command: str, at: str = "intake A", by: str = "", **enter: object) -> bool:
         return await self.player.play(Move(command, by, at, enter=enter))
 
-    async def do(self, command: str, at: str = "intake A", by: str = "official", **enter: object) -> None:
+    async def do(self, command: str, at: str = "intake A", by: str = "", **enter: object) -> None:
         assert await self.attempt(command, at, by, **enter), (command, self.player.refusals)
 
     async def wait(self, days: int) -> None:

@@ -16,7 +16,7 @@ from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.decisions.determination import handlers as determination
 from services.intake.main import publish_editions
 from shared.documents.sample_scan import make_sample_scan_pdf
-from tests.simulation.acts import PROVIDER, build_amended_edition
+from tests.simulation.acts import build_amended_edition
 from tests.simulation.bank import Bank
 from tests.simulation.debt_notices import PAYING_COMMANDS, report_debt_notices
 from tests.simulation.facts import Reporter
@@ -43,6 +43,7 @@ from tests.support.body_schemas import find_body_violations
 
 MAX_INPUTS_TRIED = 200
 TAKEOVER_LAGS = 4
+CONFIRMING_OFFICIALS = ("head", "colleague", "substitute")
 PASSWORD = "of their own choice"
 COMMANDS_THAT_MAY_REPEAT_AN_ENTRY = {
     "vote", "score", "discuss", "propose-help", "propose-sum", "opine", "complete-contract", "object-to-sheet",
@@ -80,6 +81,7 @@ class Player:
     journal: JournalWatcher = field(default_factory=JournalWatcher)
     editions: int = 0
     has_corrected_mci: bool = False
+    _seen_requests: set[str] = field(default_factory=set)
 
     def __post_init__(self) -> None:
         self.mail = MailServer(self.world)
@@ -103,7 +105,22 @@ class Player:
         system.undelivered_numbers.clear()
         await self.mail.run_mail_loop()
         await self._catch_up(move.name, was_settled)
+        if has_happened:
+            await self._confirm_new_requests(move)
         return has_happened
+
+    async def _confirm_new_requests(self, move: Move) -> None:
+        """A request that nobody can confirm stays in the queue."""
+        new = [one["id"] for one in await self.world.list_waiting_requests() if one["id"] not in self._seen_requests]
+        self._seen_requests.update(new)
+        for request in () if move.hold else new:
+            for official in CONFIRMING_OFFICIALS:
+                waiting = [one["id"] for one in await self.world.list_waiting_requests()]
+                if request not in waiting:
+                    break
+                await self.play(
+                    Move("confirm-request", official, f"request {waiting.index(request) + 1}", lag=move.lag)
+                )
 
     async def settle(self) -> None:
         await self.world.office.system.settle()
@@ -262,9 +279,10 @@ class Player:
             await self.world.office.system.network.deliver_uploads()
         return json.loads(text)
 
-    async def _repeat_request(self, command: str, nth: int) -> bool:
+    async def _repeat_request(self, repetition: Move) -> bool:
         """Send an earlier request again as a new one, as from a page that was left open. A return must not count twice."""
-        if not (earlier := [sent for sent in self.sent if sent.move.do == command][nth:]):
+        command = repetition.enter["command"]
+        if not (earlier := [sent for sent in self.sent if sent.move.do == command][repetition.nth :]):
             return False
         move, offer, body, _ = earlier[0]
         await self.settle()
@@ -275,8 +293,10 @@ class Player:
         self.notices.note_command(move, offer, body)
         await self.reporter.report_command(move, offer, body)
         await self.settle()
-        was_undone = needs_confirmation(offer) or any(sent.move.do == "undo-sent-back" for sent in self.sent)
-        if command.startswith("record-") and command.endswith("sent-back") and not was_undone:
+        await self._confirm_new_requests(repetition)
+        await self.settle()
+        may_be_first = move.hold or any(sent.move.do == "undo-sent-back" for sent in self.sent)
+        if command.startswith("record-") and command.endswith("sent-back") and not may_be_first:
             require(received == self.bank.received, "return-repeated", f"the repeated {command} counted again")
         return True
 
@@ -290,13 +310,13 @@ class Player:
         self.notices.moved_days.add(date.fromisoformat(day))
 
     async def _open_cabinet(self, name: str) -> bool:
-        """Let the case's applicant choose a password with the operator's code."""
+        """Let the case's applicant choose a password with a code from the server's command line."""
         case = self.world.cases.get(name)
         if case is None or case.applicant in self.notices.cabinets:
             return False
         office = self.world.office
         holder = {"number": (await self.world.load(case, "intake")).registered.applicant.number.text}
-        code = (await office.command("operator", f"{INTAKE}/accounts/codes", holder))["code"]
+        code = (await office.command("server", f"{INTAKE}/accounts/codes", holder))["code"]
         await office.command("operator", f"{INTAKE}/accounts/passwords", holder | {"code": code, "password": PASSWORD})
         self.notices.cabinets[case.applicant] = self.world.today
         return True
@@ -307,14 +327,6 @@ class Player:
             case "wait":
                 office.system.advance_clock(**move.enter)
                 await office.system.sweep_deadlines()
-            case "policy":
-                [(policy, is_on)] = move.enter.items()
-                await office.command(
-                    "operator", f"{INTAKE}/providers/{PROVIDER}/policies/{policy}", {"on": is_on}, "PUT"
-                )
-                self.reporter.was_four_eyes_on |= policy == "four-eyes" and is_on
-                self.reporter.tell("switch_policy", is_late=True, **move.enter)
-                self.notices.switch_policy(policy, is_on)
             case "mail":
                 self.mail.state = move.enter["server"]
             case "cabinet":
@@ -335,7 +347,7 @@ class Player:
             case "calendar":
                 await self._move_day(self.world.resolve(move.enter["day"]))
             case "repeat":
-                return await self._repeat_request(move.enter["command"], move.nth)
+                return await self._repeat_request(move)
             case "bank":
                 return await self.bank.report(move.nth, move.enter["outcome"])
             case "take-over":

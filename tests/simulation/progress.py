@@ -38,6 +38,7 @@ ENTERED_ONCE = {
 OFFICIALS = ("official", "colleague", "substitute")
 MEMBERS = ("official", "chair", "deputy", "member")
 ACTORS_BY_STEP_KIND = {
+    "determine": ("head",),
     "decide": MEMBERS,
     "sign-protocol": MEMBERS,
     "approve-protocol": ("chair", "deputy", "official"),
@@ -98,4 +99,6 @@ class Progress:
         return None
 
     async def find_payment(self) -> Step | None:
-        return await self.find_confirmation() or await self.find_command("official", "payments", ("draw-pay-list",))
+        if confirmation := await self.find_confirmation():
+            return confirmation
+        return await Progress(self.player).find_command("official", "payments", ("draw-pay-list",))

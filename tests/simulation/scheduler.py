@@ -13,7 +13,7 @@ from tests.simulation.evaluation import choose_evaluation_moves
 from tests.simulation.exclusions import choose_exclusion_moves
 from tests.simulation.forms import MAX_NAMED_EXPERTS, PEOPLE, SUMS
 from tests.simulation.life_events import LifeEvents, choose_household
-from tests.simulation.model.law import RANKED_KINDS
+from tests.simulation.model.law import CONTRACT_KINDS, RANKED_KINDS
 from tests.simulation.moves import Move
 from tests.simulation.office import EXPERTS, Json
 from tests.simulation.pay_runs import PayRunStory
@@ -43,11 +43,9 @@ MOVE_WEIGHTS = {
     "wait": 6,
     "repeat": 4,
     "register": 2,
-    "policy": 1,
     "edition": 0.5,
     "calendar": 0.3,
 }
-POLICIES = ("four-eyes", "separate-duties", "hearing", "complete-contracts", "budget-by-payment-year")
 WAITS_IN_DAYS = (1, 1, 3, 7, 30)
 EMPHASES = (0.3, 1, 1, 3)
 PLACES = ("intake", "expertise", "commission", "notification", "sitting", "benefit", "payments", "budgets", "request")
@@ -96,7 +94,10 @@ Choice = tuple[Move, Json | None]
 
 @dataclass
 class Scheduler:
-    """Each history leaves out a random part of the commands and stresses some places, so that the rest meet more often."""
+    """Each history leaves out a random part of the commands and stresses some places, so that the rest meet more often.
+
+    Unless it `has_deliveries`, every applicant opens a cabinet, and so gets each notice at once.
+    """
 
     player: Player
     seed: int
@@ -120,19 +121,18 @@ class Scheduler:
         self.emphasis_by_place = {place: self.random.choice(EMPHASES) for place in PLACES}
         self.max_applications = self.random.choice((1, 1, 2, 4))
         self.lag_chance, self.crash_chance = self.random.choice((0, 0, 0.1, 0.4)), self.random.choice((0, 0, 0.1))
+        self.hold_chance = self.random.choice((0, 0.2, 0.8))
 
     async def choose_moves(self) -> AsyncIterator[Choice]:
         """Yield moves until enough commands were accepted. The caller makes each before it asks for the next."""
         async for move, offer in self._choose_history():
             if move.do != "wait" or move.enter["days"] <= (HORIZON - self.world.today).days:
                 yield move, offer
+            if move.name and not self.has_deliveries:
+                yield Move("cabinet", item=move.name), None
 
     async def _choose_history(self) -> AsyncIterator[Choice]:
-        for policy in POLICIES:
-            if self.random.random() < 0.2:
-                yield Move("policy", enter={policy: True}), None
         if self.has_deliveries:
-            yield Move("policy", enter={"delivery": True}), None
             yield Move("mail", enter={"server": self.channels.choice(MAIL_STATES)}), None
         if days := self.random.choice((0, 0, 30, 50)):
             yield Move("wait", enter={"days": days}), None
@@ -236,7 +236,8 @@ class Scheduler:
         may_crash = move.do not in MOVES_THAT_NO_CLIENT_RETRIES
         crash = self.random.choice(FAILPOINTS) if may_crash and self.random.random() < self.crash_chance else ""
         undo = move.do in UNDOING_COMMANDS and self.random.random() < UNDO_CHANCE
-        return replace(move, lag=lag, crash=crash, undo=undo)
+        hold = move.hold or self.random.random() < self.hold_chance
+        return replace(move, hold=hold, lag=lag, crash=crash, undo=undo)
 
     async def _choose_next_moves(self) -> AsyncIterator[Choice]:
         if self.world.cases and self.random.random() < LIFE_EVENT_CHANCE:
@@ -275,8 +276,6 @@ class Scheduler:
                 ), None
             case "wait" if self.world.today < LAST_DAY:
                 return Move("wait", enter={"days": choose(WAITS_IN_DAYS)}), None
-            case "policy":
-                return Move("policy", enter={choose(POLICIES): choose((True, False))}), None
             case "calendar":
                 return Move("calendar", enter={"day": f"day+{choose(WAITS_IN_DAYS)}"}), None
             case "edition":
@@ -332,7 +331,7 @@ class Scheduler:
         if step := await self.progress.find_next_step(case):
             return replace(step[0], enter=await self._choose_step_inputs(case, *step)), step[1]
         if any(opened.step.kind == "determine" for opened in loaded.progress.open_steps):
-            return await self.progress.find_command("official", f"commission {case.name}", LAST_RESORT_COMMANDS)
+            return await self.progress.find_command("head", f"commission {case.name}", LAST_RESORT_COMMANDS)
         is_waiting = not loaded.progress.ended and self.world.today < LAST_DAY and self.random.random() < 0.9
         return (Move("wait", enter={"days": 7}), None) if is_waiting else None
 
@@ -407,6 +406,8 @@ class Scheduler:
         weights[official, f"commission {case.name}"] = (
             1 if case.is_granted and progress.ended and case.kind != "calculated" else 6
         )
+        if progress.custodian == "commission" and case.kind not in CONTRACT_KINDS and not progress.ended:
+            weights["head", f"commission {case.name}"] = 6
         if not progress.ended:
             weights["official", f"{progress.custodian} {case.name}"] = 2
             weights[official, f"notification {case.name}"] = 0.3
@@ -414,7 +415,7 @@ class Scheduler:
             weights[official, f"notification {case.name}"] = 1
         for opened in progress.open_steps:
             for actor in ACTORS_BY_STEP_KIND.get(opened.step.kind, ()):
-                weights[actor, f"{progress.custodian} {case.name}"] = 1
+                weights.setdefault((actor, f"{progress.custodian} {case.name}"), 1)
         if progress.custodian == "expertise":
             weights[self.random.choice(EXPERTS[:MAX_NAMED_EXPERTS]), f"intake {case.name}"] = 1
         if case.sitting and not progress.ended:

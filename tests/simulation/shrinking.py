@@ -45,4 +45,4 @@ class Shrinker:
 
 
 def _remove_faults(move: Move) -> Move:
-    return replace(move, lag=0, crash="")
+    return replace(move, hold=False, lag=0, crash="")

@@ -54,13 +54,12 @@ def build_body(*rows: Json) -> Json:
 
 
 async def import_rows(office: Office, *rows: Json, is_rejected: bool = False) -> str | None:
-    """Confirm the rows, and have a colleague decide if `four-eyes` asks for that. Return None if they are refused."""
+    """Confirm the rows, and have a colleague decide on them. Return None if they are refused."""
     response = await office.send(office.tokens["official"], "POST", IMPORTS, json=build_body(*rows))
     if not response.is_success:
         return None
     path = f"{IMPORTS}/{response.json()['id']}"
-    if (await office.find("official", path))["state"] == "awaiting-approval":
-        await office.command("colleague", f"{path}/{'rejection' if is_rejected else 'approval'}", {})
+    await office.command("colleague", f"{path}/{'rejection' if is_rejected else 'approval'}", {})
     return path
 
 
@@ -73,7 +72,7 @@ async def reverse_spending(office: Office, path: str) -> None:
 
 
 async def decide_waiting_reversals(office: Office) -> None:
-    """Have a second official approve what `four-eyes` holds back, or else reject it."""
+    """Have a second official approve each waiting reversal, or else reject it."""
     for waiting in await office.find("official", IMPORTS, waiting=True):
         path = f"{IMPORTS}/{waiting['id']}"
         for reversal in (await office.find("official", path))["reversals_to_approve"]:

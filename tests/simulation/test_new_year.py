@@ -22,8 +22,6 @@ from tests.simulation.violations import Violation
 pytestmark = pytest.mark.server
 
 DECEMBER = "- {do: wait, enter: {days: 30}}\n"
-POLICY_ON = "- {do: policy, enter: {budget-by-payment-year: true}}\n"
-POLICY_OFF = POLICY_ON.replace("true", "false")
 REGISTER = "- {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: A}, name: A}\n"
 PAY = "- {do: draw-pay-list, at: payments}\n"
 CANCEL = "- {do: register-complaint, at: intake A}\n- {do: satisfy-complaint, at: intake A}\n"
@@ -44,7 +42,7 @@ def grant(what: str, case: str = "A") -> str:
 
 
 PAID_IN_TWO_YEARS = DECEMBER + REGISTER + grant("four-months") + PAY + "- {do: wait, enter: {days: 40}}\n" + PAY
-SUCCESSOR_OF_TWO_YEARS = POLICY_ON + PAID_IN_TWO_YEARS + CANCEL + grant("four-months", "A2")
+SUCCESSOR_OF_TWO_YEARS = PAID_IN_TWO_YEARS + CANCEL + grant("four-months", "A2")
 RETURN_OF_JANUARY = "- {do: bank, nth: 1, enter: {outcome: returned}}\n"
 JANUARY_SENT_TWICE = (
     RETURN_OF_JANUARY + "- {do: choose-cash, at: benefit A}\n" + PAY + "- {do: undo-sent-back, at: benefit A}\n"
@@ -60,6 +58,10 @@ async def play(office: Office, text: str) -> History:
 async def go_on(history: History, text: str) -> None:
     for move in parse_history(text):
         assert await history.player.play(move), (move, history.player.refusals)
+
+
+def charge_the_year_of_the_grant(earlier_release: pytest.MonkeyPatch) -> None:
+    earlier_release.setattr("services.commission.benefits.entitlement.handlers.list_later_budget_years", lambda *_: [])
 
 
 async def read_years(office: Office, figure: str) -> list[float]:
@@ -79,8 +81,12 @@ async def read_commitments(office: Office, year: int) -> list[tuple[object, ...]
 
 
 class TestBudgetYears:
-    async def test_statement_shows_next_years_payments_in_the_budget_of_the_grant(self, office: Office) -> None:
-        await play(office, DECEMBER + REGISTER + grant("four-months") + POLICY_ON)
+    async def test_statement_shows_next_years_payments_in_the_budget_of_an_earlier_releases_grant(
+        self, office: Office, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        with monkeypatch.context() as earlier_release:
+            charge_the_year_of_the_grant(earlier_release)
+            await play(office, DECEMBER + REGISTER + grant("four-months"))
         assert await read_years(office, "committed") == [34600, 0]
         assert await read_commitments(office, 2026) == [(2026, 2026, "8650.00"), (2026, 2027, "25950.00")]
         assert await read_commitments(office, 2027) == [(2026, 2027, "25950.00")]
@@ -88,8 +94,8 @@ class TestBudgetYears:
         assert "Payments of 2027, charged to 2026" in page.text
         assert (await office.open_page("official", f"/payments/{PROVIDER}/statement.xlsx")).is_success
 
-    async def test_policy_keeps_each_month_in_its_year_through_a_return_and_a_stop(self, office: Office) -> None:
-        opening = POLICY_ON + DECEMBER + REGISTER + grant("four-months") + POLICY_OFF
+    async def test_each_month_stays_in_its_year_through_a_return_and_a_stop(self, office: Office) -> None:
+        opening = DECEMBER + REGISTER + grant("four-months")
         history = await play(office, opening + PAY + "- {do: wait, enter: {days: 40}}\n" + PAY)
         assert await read_years(office, "committed") == [8650, 25950]
         assert await read_commitments(office, 2027) == [(2027, 2027, "25950.00")]
@@ -100,30 +106,27 @@ class TestBudgetYears:
         await inspect_installation(history.player.world)
 
     async def test_confirmed_payment_counts_in_the_year_of_its_month(self, office: Office) -> None:
-        opening = POLICY_ON + DECEMBER + REGISTER + grant("four-months")
+        opening = DECEMBER + REGISTER + grant("four-months")
         history = await play(office, opening + PAY + "- {do: wait, enter: {days: 40}}\n" + PAY)
         await go_on(history, "- {do: bank, nth: 1, enter: {outcome: paid}}")
         assert (await read_years(office, "sent"), await read_years(office, "paid")) == ([8650, 8650], [0, 8650])
 
-    async def test_imported_benefit_follows_the_policy_and_its_reversal_frees_both_years(self, office: Office) -> None:
+    async def test_reversal_of_an_imported_benefit_frees_both_years(self, office: Office) -> None:
         row = "of: direct, kind: benefit, benefit: four-months, number: person-1, iban: account-1, sum: '8650'"
         row += ", decided_on: '2026-10-05', paid_through: '2026-10-01'"
-        history = await play(office, f"{POLICY_ON}- {{do: take-over, enter: {{{row}}}, name: A}}")
+        history = await play(office, f"- {{do: take-over, enter: {{{row}}}, name: A}}")
         assert (await read_years(office, "committed"), await read_years(office, "sent")) == ([25950, 8650], [8650, 0])
         await go_on(history, "- {do: reverse-takeover, at: intake A}")
         assert (await read_years(office, "committed"), await read_years(office, "sent")) == ([0, 0], [0, 0])
 
-    @pytest.mark.parametrize(
-        ("first", "second", "committed"),
-        [(POLICY_OFF, POLICY_ON, [8650, 25950]), (POLICY_ON, POLICY_OFF, [8650, 25950])],
-        ids=["switched-on", "switched-off"],
-    )
-    async def test_successor_agrees_with_the_budgets_after_a_switch(
-        self, office: Office, first: str, second: str, committed: list[int]
+    async def test_successor_of_an_earlier_releases_grant_charges_each_month_to_its_year(
+        self, office: Office, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        opening = first + DECEMBER + REGISTER + grant("four-months") + PAY
-        await play(office, opening + second + CANCEL + grant("four-months", "A2"))
-        assert (await read_years(office, "committed"), await read_years(office, "sent")) == (committed, [8650, 0])
+        with monkeypatch.context() as earlier_release:
+            charge_the_year_of_the_grant(earlier_release)
+            history = await play(office, DECEMBER + REGISTER + grant("four-months") + PAY)
+        await go_on(history, CANCEL + grant("four-months", "A2"))
+        assert (await read_years(office, "committed"), await read_years(office, "sent")) == ([8650, 25950], [8650, 0])
 
     async def test_return_in_a_cancelled_case_leaves_the_successors_entries_alone(self, office: Office) -> None:
         """The player checks after each move that no earlier entry has changed."""
@@ -136,7 +139,7 @@ class TestBudgetYears:
         self, office: Office, successors: int
     ) -> None:
         """The successor raises December from 8,650 to 9,200, and 2027 pays the difference."""
-        history = await play(office, POLICY_ON + PAID_IN_TWO_YEARS)
+        history = await play(office, PAID_IN_TWO_YEARS)
         for earlier, newest in [("A", "A2"), ("A2", "A3")][:successors]:
             await go_on(history, CANCEL.replace("intake A", f"intake {earlier}") + grant("four-months", newest))
         await go_on(history, PAY)
@@ -157,7 +160,7 @@ class TestBudgetYears:
 
         with monkeypatch.context() as earlier_release:
             earlier_release.setattr(Entitlement, "charge_debts_to_paying_budgets", lambda *_: None)
-            history = await play(office, POLICY_ON + PAID_IN_TWO_YEARS + JANUARY_SENT_TWICE)
+            history = await play(office, PAID_IN_TWO_YEARS + JANUARY_SENT_TWICE)
         assert (await read_years(office, "owed"), "wrong-year" in await read_findings()) == ([8650, 0], True)
         await go_on(history, "- {do: correct-balance, at: benefit A}")
         assert (await read_years(office, "owed"), "wrong-year" in await read_findings()) == ([0, 8650], False)
@@ -171,7 +174,7 @@ class TestBudgetYears:
         december_resent = "- {do: bank, nth: 0, enter: {outcome: returned}}\n" + PAY
         with monkeypatch.context() as earlier_release:
             earlier_release.setattr(Entitlement, "charge_debts_to_paying_budgets", lambda *_: None)
-            history = await play(office, POLICY_ON + PAID_IN_TWO_YEARS + JANUARY_SENT_TWICE + december_resent)
+            history = await play(office, PAID_IN_TWO_YEARS + JANUARY_SENT_TWICE + december_resent)
         await office.command("official", f"{COMMISSION}/budgets/{PROVIDER}/2027", {"amount": "25950"}, "PUT")
         await go_on(history, "- {do: undo-sent-back, at: benefit A}")
         assert (await read_years(office, "sent"), await read_years(office, "owed")) == ([17300, 17300], [8650, 8650])
@@ -182,7 +185,7 @@ class TestBudgetYears:
         """Only December was paid from 2026."""
         with monkeypatch.context() as earlier_release:
             earlier_release.setattr(Entitlement, "charge_debts_to_paying_budgets", lambda *_: None)
-            history = await play(office, POLICY_ON + PAID_IN_TWO_YEARS + JANUARY_SENT_TWICE + CANCEL)
+            history = await play(office, PAID_IN_TWO_YEARS + JANUARY_SENT_TWICE + CANCEL)
         assert (await read_years(office, "committed"))[0] == 17300
         await go_on(history, grant("four-months", "A2"))
         assert (await read_years(office, "committed"))[0] == 8650
@@ -200,8 +203,8 @@ class TestBudgetYears:
         await go_on(history, "- {do: bank, nth: 0, enter: {outcome: returned}}")
         assert await read_years(office, "returned") == [8650, 8650]
 
-    async def test_next_years_budget_limits_a_grant_under_the_policy(self, office: Office) -> None:
-        history = await play(office, POLICY_ON + DECEMBER + REGISTER)
+    async def test_next_years_budget_limits_a_grant(self, office: Office) -> None:
+        history = await play(office, DECEMBER + REGISTER)
         await office.command("official", f"{COMMISSION}/budgets/{PROVIDER}/2027", {"amount": "25949"}, "PUT")
         assert not await history.player.play(parse_history(grant("four-months"))[0])
         assert await read_years(office, "committed") == [0, 0]

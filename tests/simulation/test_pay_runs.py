@@ -24,7 +24,6 @@ SECOND_REPORT = MONTHS.index(Move("bank", nth=1, enter={"outcome": "paid"}))
 NEXT_MONTH = parse_history("""
 - {do: wait, enter: {days: 33}}
 - {do: draw-pay-list, at: payments}
-- {do: confirm-request, by: colleague, at: request 1}
 - {do: bank, nth: -1, enter: {outcome: paid}}""")
 IMPORT = """
 - do: take-over
@@ -49,9 +48,8 @@ MOVES_BETWEEN_LISTS = {
 - {do: satisfy-complaint, at: intake A}
 - {do: grant-service, at: commission A2, enter: {what: four-months, count: null}}
 - {do: notify, at: notification A2}""",
-    "four eyes": "- {do: policy, enter: {four-eyes: true}}",
 }
-CALCULATED = [*PAID_BENEFIT, *NEXT_MONTH[-1:]]
+CALCULATED = [*PAID_BENEFIT, Move("cabinet", item="A"), *NEXT_MONTH[-1:]]
 """Its obligations start with the first payment."""
 MOVES_BETWEEN_CALCULATED_LISTS = {
     "nothing": "[]",
@@ -133,7 +131,7 @@ async def test_report_after_an_erasure_uses_no_snapshot(office: Office) -> None:
 
 
 async def test_imported_benefit_takes_the_shortcuts(office: Office) -> None:
-    history = await replay(office, [*parse_history(IMPORT), *MONTHS[5:]], "moves")
+    history = await replay(office, [*parse_history(IMPORT), *MONTHS[4:]], "moves")
     assert_invariants_held(history)
     assert office.system.shortcuts["part of a case for executor"] > 0
 

@@ -1,6 +1,7 @@
 """Plays the shrunk histories and a few seeds. `make simulate` plays many more."""
 
 from dataclasses import replace
+from operator import attrgetter
 from unittest.mock import AsyncMock
 
 import pytest
@@ -9,7 +10,7 @@ from services.commission.benefits.entitlement import earlier_grants
 from services.commission.benefits.entitlement.chain import BenefitChain
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.decisions.determination import handlers as determination
-from services.commission.decisions.determination.refusals import DepartureCannotBeConfirmed
+from shared.refusal import NotFound
 from tests.simulation.history import HISTORIES, assert_invariants_held, load_history, play_seed, replay
 from tests.simulation.model.law import add_months
 from tests.simulation.moves import Move
@@ -47,7 +48,7 @@ def list_events(office: Office) -> list[tuple[object, ...]]:
 async def test_successor_that_cannot_get_its_benefit_is_not_advised_to_refuse(office: Office) -> None:
     history = await replay(office, load_history("stopped-successor-cannot-switch-to-a-granted-benefit")[:-1], "moves")
     path = f"{COMMISSION}/determinations/{history.player.world.cases['B2'].id}/grant"
-    refused = await office.send(office.tokens["official"], "POST", path, json={"what": "low-income"})
+    refused = await office.send(office.tokens["head"], "POST", path, json={"what": "low-income"})
     assert refused.json()["code"] == "given-already"
     assert "send the case back" in refused.json()["fix"]
 
@@ -112,7 +113,7 @@ async def test_payment_of_a_stops_month_is_found(office: Office, monkeypatch: py
     assert str(history.violation) == "wrong-due: A has 33727.00 instead of 0"
 
 
-@pytest.mark.parametrize(("moves_kept", "invariant"), [(6, "lost-untold refusal"), (7, "lost-early refusal")])
+@pytest.mark.parametrize(("moves_kept", "invariant"), [(4, "lost-untold refusal"), (5, "lost-early refusal")])
 async def test_refusal_that_ignores_the_delivery_is_found(
     office: Office, monkeypatch: pytest.MonkeyPatch, moves_kept: int, invariant: str
 ) -> None:
@@ -122,7 +123,7 @@ async def test_refusal_that_ignores_the_delivery_is_found(
     assert_invariants_held(guarded)
     assert refusal not in guarded.moves
 
-    monkeypatch.setattr("shared.case.disputes.hearing_guard.is_delivery_required", AsyncMock(return_value=False))
+    monkeypatch.setattr("shared.case.disputes.hearing_guard.find_end_of_hearing", attrgetter("earliest_refusal_time"))
     assert (await replay(office, hasty, "moves")).violation.invariant == invariant
 
 
@@ -170,7 +171,7 @@ async def test_lower_sum_needs_an_announcement_that_leads_to_a_grant(
     assert history.moves == moves
 
     offer = await history.player.find_offer(grant)
-    monkeypatch.setattr(determination, "queue_departure", AsyncMock(side_effect=DepartureCannotBeConfirmed))
+    monkeypatch.setattr(determination, "queue_departure", AsyncMock(side_effect=NotFound))
     with pytest.raises(Violation, match="offered-but-impossible grant-departing"):
         await history.player.play(grant, offer)
 
@@ -199,7 +200,7 @@ async def test_waiting_for_the_budget_excuses_no_other_obstacle(
     *moves, _, grant = load_history("successor-is-granted-after-the-budget-is-raised")
     history = await replay(office, moves, "moves")
     offer = await history.player.find_offer(grant)
-    monkeypatch.setattr(determination, "queue_departure", AsyncMock(side_effect=DepartureCannotBeConfirmed))
+    monkeypatch.setattr(determination, "queue_departure", AsyncMock(side_effect=NotFound))
     with pytest.raises(Violation, match="offered-but-impossible grant-departing"):
         await history.player.play(grant, offer)
 

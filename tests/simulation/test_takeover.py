@@ -34,7 +34,14 @@ from tests.simulation.moves import Move, format_history
 from tests.simulation.office import COMMISSION, INTAKE, Json, Office
 from tests.simulation.progress import Progress
 from tests.simulation.system import FAILPOINTS
-from tests.simulation.takeover import IMPORTS, build_body, build_running_case, import_rows, reverse_spending
+from tests.simulation.takeover import (
+    IMPORTS,
+    build_body,
+    build_running_case,
+    decide_waiting_reversals,
+    import_rows,
+    reverse_spending,
+)
 from tests.simulation.world import PAYMENTS, World
 from tests.support.variations import variations
 
@@ -102,7 +109,7 @@ async def test_help_given_in_may_blocks_a_second_grant_that_year(office: Office)
     register = Move("register", at="counter direct", enter={"applicant.number": "person-1"}, name="B")
     world = await start(office, take_over(HELP), register)
     path = f"{COMMISSION}/determinations/{world.cases['B'].id}/grant"
-    refused = await office.send(office.tokens["official"], "POST", path, json={"what": "hardship", "count": "1"})
+    refused = await office.send(office.tokens["head"], "POST", path, json={"what": "hardship", "count": "1"})
     assert refused.status_code == 409
     assert (await world.fetch_state(world.cases["A"]))["number"] in refused.json()["detail"]
 
@@ -231,7 +238,7 @@ async def test_imported_assistance_bars_a_second_grant_for_its_months(office: Of
     moves = register, Move("file-report", at="expertise B")
     world = await start(office, take_over(ASSISTANCE | {"decided_on": "2026-11-01"}), *moves)
     path = f"{COMMISSION}/determinations/{world.cases['B'].id}/grant"
-    refused = await office.send(office.tokens["official"], "POST", path, json={"what": "assistance"})
+    refused = await office.send(office.tokens["head"], "POST", path, json={"what": "assistance"})
     assert refused.json()["code"] == "given-already"
 
 
@@ -403,7 +410,7 @@ async def test_months_beyond_the_act_are_named_with_their_sum(office: Office) ->
 async def test_two_waiting_imports_count_a_rows_money_once(
     office: Office, answers: tuple[str, str], share_a_commit: bool
 ) -> None:
-    await start(office, Move("policy", enter={"four-eyes": True}))
+    await start(office)
     edition = build_edition("direct").edition
     table = "ИИН;ФИО;Вид помощи;Дата решения;Сумма;Выплачено по;Прочее\n"
     table += f"{make_valid_iin_or_bin('90010130001')};Ким Ян;taught-at-home;20.10.2026;4000;10.2026;второй ребёнок"
@@ -453,7 +460,7 @@ async def test_second_official_sees_what_the_head_left_out(office: Office, monke
     """Ли Ия was paid 4,000 for October, and November and December are unpaid."""
     for module in (api, describing):
         monkeypatch.setattr(module, "ROWS_PER_BATCH", 1)
-    await start(office, Move("policy", enter={"four-eyes": True}))
+    await start(office)
     book = Workbook()
     for line in (
         "ИИН;ФИО;Вид помощи;Дата решения;Сумма;Выплачено по",
@@ -590,7 +597,7 @@ async def test_family_benefit_granted_here_is_noticed_for_a_member(office: Offic
     register = Move("register", at="counter direct", enter=enter, name="A")
     world = await start(office, register)
     path = f"{COMMISSION}/determinations/{world.cases['A'].id}/grant"
-    await office.command("official", path, {"what": "low-income"})
+    await office.command("head", path, {"what": "low-income"})
     await office.system.settle()
     preview = await check(world, HELP | {"benefit": "low-income", "number": "person-2"})
     assert list_codes(preview["problems"]) == [(2, "number", "row-repeats-case")]
@@ -638,8 +645,8 @@ async def test_two_imports_with_a_crash_double_nothing(office: Office, monkeypat
     assert await read_statement(office) == {"committed": 1259500, "sent": 1242200, "due": 17300}
 
 
-async def test_four_eyes_needs_a_second_official_whom_no_row_names(office: Office) -> None:
-    world = await start(office, Move("policy", enter={"four-eyes": True}))
+async def test_import_needs_a_second_official_whom_no_row_names(office: Office) -> None:
+    world = await start(office)
     body = build_body(world.resolve(BENEFIT | {"number": make_valid_iin_or_bin("80010130010")}))
     path = f"{IMPORTS}/{(await office.command('official', IMPORTS, body))['id']}"
     await office.system.settle()
@@ -676,8 +683,8 @@ async def test_reversed_row_can_be_imported_again(office: Office, row: Json) -> 
     assert await import_rows(office, world.resolve(row | {"iban": "account-2"}))
 
 
-async def test_reversal_under_four_eyes_waits_for_a_second_official(office: Office) -> None:
-    world = await start(office, Move("policy", enter={"four-eyes": True}), take_over(HELP))
+async def test_reversal_waits_for_a_second_official(office: Office) -> None:
+    world = await start(office, take_over(HELP))
     [found], case = await office.find("official", IMPORTS), world.cases["A"].id
     reversal = f"{IMPORTS}/{found['id']}/reversals/{case}"
     for decision, statement in (("rejection", {"committed": 86500, "sent": 86500}), ("approval", {})):
@@ -693,15 +700,14 @@ async def test_reversal_under_four_eyes_waits_for_a_second_official(office: Offi
 
 async def test_imported_account_is_not_marked_as_changed(office: Office) -> None:
     unpaid = take_over(BENEFIT | {"paid_through": "2026-10-01"})
-    world = await start(office, unpaid, Move("policy", enter={"four-eyes": True}), Move("draw-pay-list", at="payments"))
+    world = await start(office, unpaid, Move("draw-pay-list", at="payments", hold=True))
     [request] = await world.list_waiting_requests()
     [line] = (await office.find("colleague", f"{COMMISSION}/confirmations/{request['id']}"))["lines"]
     assert not line["account_changed"]
 
 
 async def test_history_approves_a_waiting_reversal(office: Office) -> None:
-    policy = Move("policy", enter={"four-eyes": True})
-    await play(office, policy, take_over(CONTRACT), Move("reverse-takeover", at="intake A"), until="inspection")
+    await play(office, take_over(CONTRACT), Move("reverse-takeover", at="intake A"), until="inspection")
     assert await read_statement(office) == {}
 
 
@@ -715,9 +721,8 @@ WAITING_COMMANDS = [
 
 @pytest.mark.parametrize(("row", "command"), variations(WAITING_COMMANDS, always=WAITING_COMMANDS[:2]))
 async def test_reversal_outdates_a_waiting_request(office: Office, row: Json, command: Move) -> None:
-    four_eyes = [Move("policy", enter={"four-eyes": is_on}) for is_on in (True, False)]
     reversal = Move("reverse-takeover", at="intake A")
-    world = await start(office, take_over(row), four_eyes[0], command, four_eyes[1], reversal)
+    world = await start(office, take_over(row), replace(command, hold=True), reversal)
     [request] = await world.list_waiting_requests()
     path = f"{COMMISSION}/confirmations/{request['id']}"
     refused = await office.send(office.tokens["colleague"], "POST", f"{path}/approval", json={"reference": "17"})
@@ -732,9 +737,8 @@ async def test_waiting_lifting_outlasts_a_reversal(office: Office) -> None:
     circumstance = {"number": "person-1", "ground": "moved-away"}
     told = Move("tell-circumstance", at="payments", enter=circumstance | {"since": "2026-11-02"})
     lifted = Move("lift-circumstance", at="payments", enter=circumstance)
-    four_eyes = [Move("policy", enter={"four-eyes": is_on}) for is_on in (True, False)]
     reversal = Move("reverse-takeover", at="intake A")
-    world = await start(office, take_over(HELP), told, four_eyes[0], lifted, four_eyes[1], reversal)
+    world = await start(office, take_over(HELP), told, replace(lifted, hold=True), reversal)
     [request] = await world.list_waiting_requests()
     path = f"{COMMISSION}/confirmations/{request['id']}"
     await office.command("colleague", f"{path}/approval", {})
@@ -744,8 +748,11 @@ async def test_waiting_lifting_outlasts_a_reversal(office: Office) -> None:
 async def test_row_cannot_be_reversed_after_a_payment(office: Office) -> None:
     world = await start(office, take_over(BENEFIT | {"paid_through": "2026-10-01"}))
     await office.command("official", f"{PAYMENTS}/pay-lists", {})
+    [request] = await world.list_waiting_requests()
+    await office.command("head", f"{COMMISSION}/confirmations/{request['id']}/approval", {})
     path = f"{INTAKE}/applications/{world.cases['A'].id}/takeover/reversal"
     await office.command("official", path, {"reason": "Intake has not heard of the payment"})
+    await decide_waiting_reversals(office)
     await office.system.settle()
     assert await read_statement(office) == {"committed": 173000, "sent": 155700, "due": 17300}
     refused = await office.send(office.tokens["official"], "POST", path, json={"reason": "Typo"})

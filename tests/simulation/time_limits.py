@@ -64,7 +64,10 @@ class TimeLimitStory:
             count = len(self.player.sent)
             yield loss
             if len(self.player.sent) > count:
-                return
+                break
+        if self.story == "corrections":
+            yield Move("waive-hearing", "applicant", f"intake {self.name}")
+            yield Move("refuse", at=f"intake {self.name}")
 
     def _register(self) -> Iterator[Move]:
         kind = KIND_BY_STORY.get(self.story, "grant")
@@ -74,8 +77,6 @@ class TimeLimitStory:
             enter |= {"applicant.number": f"firm-{number}", "applicant.kind": "legal-entity"}
         elif kind == "calculated":
             yield Move("figure", enter={"days": 0, "tenge": POVERTY_LINES[0]})
-        yield Move("policy", enter={"separate-duties": False})
-        yield Move("policy", enter={"hearing": self.story != "corrections"})
         yield Move("register", at=f"counter {kind}", enter=enter, name=self.name)
         if self.random.random() < CABINET_CHANCE:
             yield Move("cabinet", item=self.name)
@@ -109,7 +110,7 @@ class TimeLimitStory:
             "revocation": [Move("intend-revocation", at=intake), Move("revoke-grant", at=intake)],
             "reduction": [replace(reduction, enter=reduction.enter | {"announce": True}), reduction],
             "demand": [Move("intend-demand", at=intake, enter={"sum": "1000"}), Move("demand-repayment", at=intake)],
-            "corrections": [Move("ask-for-corrections", at=intake), Move("refuse", at=intake)],
+            "corrections": [Move("ask-for-corrections", at=intake), Move("intend-refusal", at=intake)],
             "documents": [Move("admit", at=intake), Move("record-missed", at=intake)],
             "contract": [Move("close-case", at=commission)],
             "complaint": [
@@ -134,7 +135,6 @@ class TimeLimitStory:
             (0.5, [Move("object", "applicant", f"intake {self.name}", enter={"text": "Text"})]),
             (0.5, [Move("waive-hearing", "applicant", f"intake {self.name}")]),
             (0.5, [Move("cabinet", item=self.name)]),
-            (1, [Move("policy", enter={"delivery": choose((True, False))})]),
         ]
         weights, news = zip(*weighted, strict=True)
         return self.random.choices(news, weights)[0]

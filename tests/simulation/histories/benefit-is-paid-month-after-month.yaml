@@ -1,4 +1,3 @@
-- {do: policy, enter: {budget-by-payment-year: true}}
 - {do: mail, enter: {server: accepts}}
 - {do: register, at: counter direct, enter: {applicant.number: person-1, applicant.email: aliya@example.kz}, name: A}
 - {do: grant-service, at: commission A, enter: {what: four-months, count: null}}

@@ -1,4 +1,3 @@
-- {do: policy, enter: {delivery: true}}
 - {do: register, at: counter calculated, enter: {applicant.number: person-1, project.income: '400000', project.born: '2020-01-20', household: [person-3], applicant.email: nobody@example.kz, project.title: A}, name: A}
 - {do: file-report, at: expertise A}
 - {do: grant-service, at: commission A}

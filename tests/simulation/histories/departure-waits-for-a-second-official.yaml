@@ -1,5 +1,4 @@
 - {do: register, at: counter calculated, enter: {applicant.number: person-1}, name: A}
 - {do: file-report, at: expertise A}
-- {do: policy, enter: {four-eyes: true}}
-- {do: grant-departing, at: commission A, enter: {departure_sum: '20000'}}
+- {do: grant-departing, at: commission A, enter: {departure_sum: '20000'}, hold: true}
 - {do: notify, at: notification A}

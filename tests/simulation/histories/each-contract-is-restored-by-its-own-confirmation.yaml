@@ -1,5 +1,4 @@
 # Between the two confirmations, the first contract is in force again, and what the second has paid is still owed.
-- {do: policy, enter: {four-eyes: true}}
 - {do: register, at: counter competition, enter: {applicant.number: firm-2, applicant.kind: legal-entity, project.amount: '600000', project.title: A}, name: A}
 - {do: admit, at: intake A}
 - {do: wait, enter: {days: 7}}
@@ -23,7 +22,7 @@
 - {do: sign-contract, by: applicant, at: commission A}
 - {do: sign-contract, at: commission A}
 - {do: complain, by: applicant, at: intake A}
-- {do: satisfy-complaint, at: intake A}
+- {do: satisfy-complaint, at: intake A, hold: true}
 - {do: admit, at: intake A2}
 - {do: convene, at: commission A2}
 - {do: wait, enter: {days: 7}}
@@ -39,17 +38,17 @@
 - {do: sign-contract, by: applicant, at: commission A2}
 - {do: sign-contract, at: commission A2}
 - {do: bank, enter: {outcome: paid}}
-- {do: record-contract-payment, at: commission A2}
+- {do: record-contract-payment, at: commission A2, hold: true}
 - {do: intend-revocation, at: intake A2}
 - {do: waive-hearing, by: applicant, at: intake A2}
 - {do: revoke-grant, at: intake A2}
 - {do: wait, enter: {days: 7}}
 - {do: bank, enter: {outcome: returned}}
-- {do: record-contract-payment, at: commission A2}
+- {do: record-contract-payment, at: commission A2, hold: true}
 - {do: confirm-request, by: colleague, at: request 1}
 - {do: wait, enter: {days: 7}}
 - {do: complain, by: applicant, at: intake A2}
-- {do: satisfy-complaint, at: intake A2}
+- {do: satisfy-complaint, at: intake A2, hold: true}
 - {do: wait, enter: {days: 7}}
 - {do: wait, enter: {days: 7}}
 - {do: wait, enter: {days: 7}}

@@ -1,9 +1,8 @@
-- {do: policy, enter: {four-eyes: true}}
 - {do: register, at: counter direct, enter: {applicant.number: person-1}, name: A}
 - {do: grant-service, at: commission A}
 - {do: notify, at: notification A}
 - {do: stop-payments, at: benefit A, enter: {ground: moved-away, since: day-1}}
 - {do: complain, by: applicant, at: intake A}
-- {do: satisfy-complaint, at: intake A}
+- {do: satisfy-complaint, at: intake A, hold: true}
 - {do: stop-payments, at: benefit A, enter: {ground: moved-away, since: day-30}}
-- {do: take-stop-back, at: benefit A}
+- {do: take-stop-back, at: benefit A, hold: true}

@@ -1,4 +1,3 @@
-- {do: policy, enter: {delivery: true}}
 - {do: mail, enter: {server: away}}
 - {do: wait, enter: {days: 164}}
 - {do: register, at: counter grant, enter: {applicant.number: firm-13, applicant.email: aliya@example.kz, applicant.kind: legal-entity}, name: D}

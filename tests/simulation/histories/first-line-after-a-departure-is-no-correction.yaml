@@ -2,11 +2,10 @@
 - {do: register, at: counter calculated, enter: {applicant.number: person-1, project.income: '100000', project.born: '2019-12-20', household: [person-4, person-2], applicant.email: nobody@example.kz, project.title: A}, name: A}
 - {do: file-report, at: expertise A}
 - {do: grant-service, at: commission A}
-- {do: policy, enter: {four-eyes: true}}
 - {do: wait, enter: {days: 30}}
 - {do: stop-payments, at: benefit A, undo: true}
 - {do: register, at: counter calculated, enter: {applicant.number: person-2, household: [person-3], project.title: B}, name: B}
 - {do: file-report, at: expertise B}
-- {do: grant-departing, at: commission B}
+- {do: grant-departing, at: commission B, hold: true}
 - {do: notify, at: notification B}
 - {do: figure, enter: {days: 0, tenge: '36000'}}

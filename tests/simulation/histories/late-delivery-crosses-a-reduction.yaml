@@ -1,5 +1,4 @@
 # The hearing has run from a not-found record. The notice is delivered after all, just as the reduction is decided.
-- {do: policy, enter: {delivery: true}}
 - {do: register, at: counter calculated, enter: {applicant.number: person-1}, name: A}
 - {do: file-report, at: expertise A}
 - {do: grant-service, at: commission A}

@@ -1,5 +1,4 @@
 # The stated time to sign runs from the protocol, and is over when the winner is told. The case cannot be closed yet.
-- {do: policy, enter: {delivery: true}}
 - {do: register, at: counter grant, enter: {applicant.number: firm-10, applicant.kind: legal-entity}, name: A}
 - {do: cabinet, item: A}
 - {do: admit, at: intake A}

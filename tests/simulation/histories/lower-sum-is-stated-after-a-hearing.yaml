@@ -1,6 +1,5 @@
 - {do: register, at: counter calculated, enter: {applicant.number: person-1}, name: A}
 - {do: file-report, at: expertise A}
-- {do: policy, enter: {hearing: true}}
 - {do: intend-refusal, at: commission A}
 - {do: wait, enter: {days: 7}}
 - {do: grant-departing, at: commission A, enter: {departure_sum: '100'}}

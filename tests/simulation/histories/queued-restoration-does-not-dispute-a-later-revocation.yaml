@@ -7,9 +7,7 @@
 - {do: waive-hearing, by: applicant, at: intake A}
 - {do: revoke-grant, at: intake A}
 - {do: register-complaint, at: intake A}
-- {do: policy, enter: {four-eyes: true}}
-- {do: satisfy-complaint, at: intake A}
-- {do: policy, enter: {four-eyes: false}}
+- {do: satisfy-complaint, at: intake A, hold: true}
 - {do: complain, by: applicant, at: intake A}
 - {do: satisfy-complaint, at: intake A}
 - {do: file-report, at: expertise A2}

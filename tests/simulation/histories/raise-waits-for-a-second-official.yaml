@@ -2,7 +2,5 @@
 - {do: file-report, at: expertise A}
 - {do: grant-departing, at: commission A, enter: {departure_sum: '100'}}
 - {do: notify, at: notification A}
-- {do: policy, enter: {four-eyes: true}}
-- {do: recalculate-benefit, at: commission A, enter: {replace_stated: true}}
-- {do: policy, enter: {four-eyes: false}}
+- {do: recalculate-benefit, at: commission A, enter: {replace_stated: true}, hold: true}
 - {do: draw-pay-list, at: payments}

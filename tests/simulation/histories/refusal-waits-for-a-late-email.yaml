@@ -1,6 +1,4 @@
 # The mail server is away for a week, so the time to object runs from the day on which it is back.
-- {do: policy, enter: {delivery: true}}
-- {do: policy, enter: {hearing: true}}
 - {do: mail, enter: {server: away}}
 - {do: register, at: counter direct, enter: {applicant.number: person-1, applicant.email: aliya@example.kz}, name: A}
 - {do: intend-refusal, at: commission A}

@@ -24,15 +24,14 @@
 - {do: sign-contract, by: applicant, at: commission A}
 - {do: sign-contract, at: commission A}
 - {do: record-contract-payment, at: commission A}
-- {do: policy, enter: {four-eyes: true}}
 - {do: intend-revocation, at: intake A}
 - {do: waive-hearing, by: applicant, at: intake A}
 - {do: revoke-grant, at: intake A}
 - {do: complain, by: applicant, at: intake A, enter: {about: revocation}}
-- {do: satisfy-complaint, at: intake A}
+- {do: satisfy-complaint, at: intake A, hold: true}
 - {do: reject-request, by: colleague, at: request 1}
 - {do: complain, by: applicant, at: intake A, enter: {about: decision}}
-- {do: satisfy-complaint, at: intake A}
+- {do: satisfy-complaint, at: intake A, hold: true}
 - {do: admit, at: intake A2}
 - {do: send-materials, at: intake A2}
 - {do: name-experts, by: institute, at: expertise A2}

@@ -1,4 +1,3 @@
-- {do: policy, enter: {hearing: true}}
 - {do: take-over, enter: {of: competition, number: firm-2, iban: account-7, kind: contract, decided_on: '2026-06-01', sum: '600000', paid: '0'}, name: A}
 - {do: cabinet, item: A}
 - {do: complain, by: applicant, at: intake A}

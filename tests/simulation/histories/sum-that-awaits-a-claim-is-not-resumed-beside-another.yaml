@@ -1,4 +1,3 @@
-- {do: policy, enter: {hearing: true}}
 - {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today, household: []}, name: A}
 - {do: grant-service, at: commission A, enter: {reasons: Text, what: low-income}}
 - {do: notify, at: notification A}

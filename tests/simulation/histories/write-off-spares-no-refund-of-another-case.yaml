@@ -1,4 +1,3 @@
-- {do: policy, enter: {separate-duties: true}}
 - {do: spend, enter: {of: direct, sum: '20000', is_reversed: false}}
 - {do: take-over, enter: {of: calculated, number: person-1, kind: benefit, benefit: assistance, sum: '20000', decided_on: '2026-10-14', paid_through: null}, name: A}
 - {do: mci, enter: {of: calculated, tenge: '4500'}}

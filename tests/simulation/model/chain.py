@@ -233,13 +233,9 @@ class Chain:
             self.open_complaints
         )
 
-    def find_collectable(self, debt: Decimal, counts_from_delivery: bool) -> Decimal:
+    def find_collectable(self, debt: Decimal) -> Decimal:
         """Return the part whose notice was delivered and whose time to repay has run, unless it is under review."""
-        if self.is_disputed:
-            return ZERO
-        if not counts_from_delivery:
-            return debt
-        if self.notices.is_early or not self.notices.is_delivered:
+        if self.is_disputed or self.notices.is_early or not self.notices.is_delivered:
             return ZERO
         return max(debt - sum(self.forfeits[demand] for demand in self.notices.running_demands), ZERO)
 

@@ -85,7 +85,6 @@ class Ledger:
     reports: list[tuple[str, Stop]] = field(default_factory=list)
     added_mci: dict[str, int] = field(default_factory=dict)
     corrected_mci: dict[str, int] = field(default_factory=dict)
-    policies: dict[str, bool] = field(default_factory=dict)
     in_transit: list[Fact] = field(default_factory=list)
 
     def apply(self, fact: Fact) -> None:
@@ -109,9 +108,6 @@ class Ledger:
         others = [other for other in self.chains.values() if other is not chain and other.kind == chain.kind]
         corrected = self.corrected_mci.get(chain.kind, law.MCI_BY_YEAR[law.CORRECTED_YEAR])
         return Decider(chain, others, self.lines, law.MCI_BY_YEAR | {law.CORRECTED_YEAR: corrected})
-
-    def switch_policy(self, fact: Fact) -> None:
-        self.policies |= fact.body
 
     def amend_act(self, fact: Fact) -> None:
         self.added_mci |= fact.body
@@ -347,10 +343,9 @@ class Ledger:
         before = Counter(chain.decisions[-1].sums)
         chain.decisions[-1] = decision
         chain.remember(decision)
-        if self.policies.get("four-eyes") or chain.unconfirmed:
-            chain.unconfirmed += Counter(decision.sums) - before
-            if not is_undoing:
-                chain.unconfirmed_without_undoings += Counter(decision.sums) - before
+        chain.unconfirmed += Counter(decision.sums) - before
+        if not is_undoing:
+            chain.unconfirmed_without_undoings += Counter(decision.sums) - before
         for raised in (chain.unconfirmed, chain.unconfirmed_without_undoings):
             raised -= before - Counter(decision.sums)
 
@@ -378,7 +373,7 @@ class Ledger:
 
     def _enter_stop(self, chain: Chain, stop: Stop, may_claim: bool = True) -> None:
         """Claiming paid money for false data needs a hearing. The people on a list are not heard."""
-        needs_hearing = self.policies.get("hearing") and stop.ground == law.CLAIMING_GROUND and chain.kind != "list"
+        needs_hearing = stop.ground == law.CLAIMING_GROUND and chain.kind != "list"
         if needs_hearing and stop not in chain.stops:
             chain.sparing.add(stop)
         chain.enter_stop(stop, may_claim and stop not in chain.sparing)
@@ -447,8 +442,7 @@ class Ledger:
         if stops := chain.contested[fact.body["complaint"]] & chain.stops:
             stops |= chain.find_reports_like(fact.case, min(stops))
             chain.quashed |= stops
-            is_unconfirmed = self.policies.get("four-eyes") and not fact.body.get("has_waited")
-            if is_unconfirmed and chain.is_behind_another_stop(fact.body["complaint"]):
+            if not fact.body.get("has_waited") and chain.is_behind_another_stop(fact.body["complaint"]):
                 self._remove_stops(chain, stops)  # An executor must lift a death for the person's other benefits.
             else:
                 self._undo_stops(fact, stops)
@@ -496,11 +490,10 @@ class Ledger:
         """Article 126(4) of the Social Code. Return what is not sent, including what waits for a raise's confirmation."""
         months = Counter({slot: total for slot, total in payable.items() if slot != REFUND})
         withheld = Counter[date]()
-        counts_from_delivery = self.policies.get("delivery", False)
         waiting = ZERO
         for debtor in (one for one in self._list_chains_of(chain.applicant) if one.kind == chain.kind):
-            collectable = debtor.find_collectable(debtor.owed, counts_from_delivery)
-            without_raise = debtor.find_collectable(debtor.owed + debtor.debt_behind_raise, counts_from_delivery)
+            collectable = debtor.find_collectable(debtor.owed)
+            without_raise = debtor.find_collectable(debtor.owed + debtor.debt_behind_raise)
             waiting += without_raise - collectable
             if part := take(months - withheld, collectable):
                 debtor.recover(part.total())

@@ -38,9 +38,9 @@ class Oracle:
         for ledger in self.ledgers:
             ledger.in_transit.append(fact)
 
-    def may_owe_under_policy(self, chain: str) -> bool:
+    def may_owe(self, chain: str) -> bool:
         """Return whether the notices of a chain can decide what is withheld."""
-        debtors = [ledger.chains[chain] for ledger in self.ledgers if ledger.policies.get("delivery")]
+        debtors = [ledger.chains[chain] for ledger in self.ledgers]
         return any(debtor.owed or debtor.debt_behind_raise for debtor in debtors)
 
     def assume_any(self, chain: str, states: list[DebtNotices]) -> None:
