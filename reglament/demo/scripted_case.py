@@ -175,9 +175,9 @@ class ScriptedCase:
         done = await self._retry_until_notices_are_delivered(lambda: client.command(path, body, **options))
         return str(done["after"])
 
-    async def send_confirmed_command(self, handle: str, path: str, body: dict[str, Any]) -> str:
+    async def send_confirmed_command(self, handle: str, path: str, body: dict[str, Any], **options: Any) -> str:
         """Send a command that moves money, and have a second official confirm it."""
-        after = await self.send_command(handle, path, body)
+        after = await self.send_command(handle, path, body, **options)
         second = await self.stage.get_client("executor" if handle == "head" else "head")
         confirmed = await step_requests.confirm_waiting_requests(second, self.stage.provider_code, self.application)
         return str(confirmed[-1]["after"]) if confirmed else after

@@ -11,6 +11,7 @@ import httpx
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.online_filing import fill_draft_application
+from reglament.demo.step_requests import confirm_waiting_requests
 from reglament.examples.format import ExampleCase, ScriptedCaseAction, parse_local_time
 from reglament.examples.loading import load_example_case
 from shared.documents.sample_scan import make_sample_scan_pdf
@@ -256,7 +257,8 @@ async def _pay_by_pay_list(installation: Installation, scene: Scene) -> dict[str
     executor, application = scene.clients["executor"], scene.parameters["application"]
     payments = f"{COMMISSION}/payments/{scene.parameters['provider']}"
     confirmation = await _confirm_bank_account(installation, scene)
-    done = await executor.command(f"{payments}/pay-lists", {})
+    await executor.command(f"{payments}/pay-lists", {})
+    [done] = await confirm_waiting_requests(scene.clients["head"], scene.parameters["provider"], None)
     pay_lists = (await executor.get(payments, after=done["after"]))["pay_lists"]
     await installation.wait_until_consistent(application)
     number = str(pay_lists[0]["number"])

@@ -11,17 +11,17 @@ import httpx
 import yaml
 
 from reglament.client.client import Client
-from reglament.client.moving_in import import_table
 from reglament.demo.environment import make_fictional_iban
 from reglament.demo.people import DEMO_OFFICIALS
 from reglament.demo.seed_data import create_accounts
+from reglament.demo.step_requests import confirm_waiting_requests
 from reglament.storage.home import InstallationHome
 from shared.contracts.payment_orders import build_pay_list_order_path
 from shared.identity.roles import Role
 from tests.benchmarks.framework import Metric, record_values
 from tests.benchmarks.people import HTTP_TIMEOUT_SECONDS, generate_iins
 from tests.benchmarks.processes import CpuMeter
-from tests.benchmarks.recipients_table import write_recipients_table
+from tests.benchmarks.recipients_table import import_with_approval, write_recipients_table
 from tests.benchmarks.releases import CHECKOUT, extract_release
 from tests.benchmarks.town import make_access_token
 from tests.benchmarks.usage import measure_cost, read_megabytes_by_name, track_peak_memory, wait_until_idle
@@ -81,13 +81,13 @@ class BenefitOffice:
         write_recipients_table(
             file, generate_iins(count), paid_through="none", decided_on=f"10.01.{YEAR}", tenge=MCI_TENGE, village=None
         )
-        result = await import_table(self.head, PROVIDER, file, {})
-        assert result["problems"] == [], result["problems"][0]
+        await import_with_approval(self.head, self.executor, PROVIDER, file)
 
     async def draw_pay_list(self, month: int, count: int) -> str:
         """Return the path of its payment order."""
         await self.move_clock(month)
         drawn = await self.executor.command(f"{COMMISSION_API}/payments/{PROVIDER}/pay-lists", {"most": count})
+        await confirm_waiting_requests(self.head, PROVIDER, None)
         return build_pay_list_order_path(PROVIDER, drawn["id"])
 
     async def report_paid(self, treasury: AddedAgency, order: str, month: int, count: int) -> None:

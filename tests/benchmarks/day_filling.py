@@ -14,7 +14,6 @@ from dataclasses import dataclass
 from itertools import islice
 from pathlib import Path
 
-from reglament.client.moving_in import import_table
 from reglament.demo.step_requests import COMMISSION_PATH
 from tests.benchmarks.day_agencies import AGENCY_COUNT, Agencies, FeedReader
 from tests.benchmarks.day_casework import STAGES, Casework
@@ -24,7 +23,7 @@ from tests.benchmarks.day_signing import run_certificate_authority
 from tests.benchmarks.day_stack import RunningStack, run_stack
 from tests.benchmarks.people import generate_iins
 from tests.benchmarks.postgres import temporary_folder
-from tests.benchmarks.recipients_table import write_recipients_table
+from tests.benchmarks.recipients_table import import_with_approval, write_recipients_table
 from tests.benchmarks.releases import CHECKOUT, PREVIOUS_VERSION, extract_release
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.support.agencies import AddedAgency, add_agency
@@ -153,5 +152,5 @@ async def _import_benefits(browsers: Browsers, casework: Casework, numbers: list
         write_recipients_table(
             file, numbers, paid_through="none", decided_on=f"{get_today():01.%m.%Y}", tenge=MCI_TENGE
         )
-        result = await import_table(head, casework.office.code, file, {})
-    assert not result["problems"], result["problems"][0]
+        executor = browsers.get(casework.pick_official("executor")).api
+        await import_with_approval(head, executor, casework.office.code, file)

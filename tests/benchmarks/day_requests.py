@@ -13,7 +13,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from reglament.demo.people import DEMO_PASSWORD
-from reglament.demo.step_requests import COMMISSION_PATH, get_application_path
+from reglament.demo.step_requests import COMMISSION_PATH, confirm_waiting_requests, get_application_path
 from shared.contracts.payment_orders import build_pay_list_order_path
 from shared.documents.sample_scan import build_marked_pdf
 from shared.kernel.runtime.cancellation import cancel_and_wait
@@ -177,6 +177,7 @@ class WorkingDay:
         """Draw and download a list, and let the treasury read and confirm it. Return when the cabinets show that."""
         provider, executor = casework.office.code, self._browsers.get(casework.pick_official("executor"))
         drawn = await executor.api.command(f"{COMMISSION_PATH}/payments/{provider}/pay-lists", {"most": line_count})
+        await confirm_waiting_requests(self._browsers.get(casework.pick_official("head")).api, provider, None)
         await executor.open_page(f"/payments/{provider}/pay-lists/{drawn['id']}.xlsx")
         treasury, order = await self.region.treasury.log_in(), build_pay_list_order_path(provider, drawn["id"])
         lines = [line async for page in treasury.pages(order) for line in page["items"]]

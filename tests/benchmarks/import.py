@@ -3,13 +3,12 @@
 from pathlib import Path
 
 from reglament.client.client import Client
-from reglament.client.moving_in import import_table
 from shared.progress import show_progress
 from tests.benchmarks.framework import Metric, Report, RunOptions
 from tests.benchmarks.people import generate_iins, start_list_case
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.processes import CpuMeter
-from tests.benchmarks.recipients_table import write_recipients_table
+from tests.benchmarks.recipients_table import import_with_approval, write_recipients_table
 from tests.benchmarks.releases import CHECKOUT
 from tests.benchmarks.usage import measure_cost, read_megabytes_by_name, track_peak_memory
 
@@ -39,14 +38,14 @@ async def _measure_import(count: int) -> tuple[float, float]:
         write_recipients_table(file, generate_iins(count), paid_through="02.2016")
         async with start_list_case(CHECKOUT) as case:
             head, meter = await case.stage.get_client("head"), await CpuMeter.calibrate(case.pid)
+            executor = await case.stage.get_client("executor")
             before = read_megabytes_by_name(case.pid).total()
             async with track_peak_memory(case.pid) as memory:
-                cost = await measure_cost(meter, _import(head, file, count))
+                cost = await measure_cost(meter, _import(head, executor, file, count))
     return cost.cpu_seconds, memory.total() - before
 
 
-async def _import(head: Client, file: Path, count: int) -> None:
+async def _import(head: Client, executor: Client, file: Path, count: int) -> None:
     with show_progress():
-        result = await import_table(head, "sozak-social", file, {})
-    assert result["problems"] == [], result["problems"][0]
-    assert (result["import"]["done"], result["import"]["skipped"]) == (count, 0)
+        imported = await import_with_approval(head, executor, "sozak-social", file)
+    assert (imported["done"], imported["skipped"]) == (count, 0)

@@ -93,9 +93,9 @@ class ListCase:
                 await asyncio.sleep(POLL_SECONDS)
 
     async def pay(self, count: int) -> None:
-        executor = await self.stage.get_client("executor")
-        paid = await executor.command(f"/api/commission/v1/lists/{self.driver.application}/payment", {})
-        assert (await self.driver.fetch_case_state(paid["after"]))["people"]["paid"] == count
+        path = f"/api/commission/v1/lists/{self.driver.application}/payment"
+        after = await self.driver.send_confirmed_command("executor", path, {})
+        assert (await self.driver.fetch_case_state(after))["people"]["paid"] == count
 
     async def download_bank_table(self) -> None:
         executor = await self.stage.get_client("executor")

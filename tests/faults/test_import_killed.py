@@ -32,7 +32,6 @@ async def test_import_outlasts_killed_workers(tmp_path: Path) -> None:
             operator = Client(http, InstallationHome.open(stack.home).issue_operator_token())
             stage = DemoEnvironment(http, operator, load_all_editions()["sozak-2015/hardship"])
             await stage.prepare_demo_data(local_time("2016-12-01 10:00"))
-            await operator.command(f"{PROVIDER}/policies/four-eyes", {"on": True}, method="PUT")
             head = await stage.get_client("head")
             started = (await import_table(head, "sozak-social", file, {}))["import"]
             assert started["state"] == "awaiting-approval"

@@ -53,7 +53,7 @@ async def pay_list(case: ExampleCaseDriver) -> list[str]:
     async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
         while True:
             with suppress(Answered):
-                await case.fetch_case_state((await executor.command(f"{path}/payment", {}))["after"])
+                await case.fetch_case_state(await case.send_confirmed_command("executor", f"{path}/payment", {}))
                 break
             await asyncio.sleep(0.1)
     table = load_workbook(BytesIO((await executor.file(f"{path}/pay-list.xlsx"))[1]))

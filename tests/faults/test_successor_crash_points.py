@@ -25,6 +25,7 @@ from tests.faults.crashing import IS_CRASH_TARGET, Crash, find_failpoints
 from tests.journeys.installation import Installation
 from tests.journeys.links import PartitionableSystem
 from tests.journeys.successors import COMMISSION, INTAKE, Chain
+from tests.support.confirming import list_waiting_ids
 from tests.support.law_today import HARDSHIP_ACTS, build_short_hardship, local_time, prepare_case
 from tests.support.variations import variations
 
@@ -117,6 +118,8 @@ async def test_crash_leaves_one_successor_and_one_payment(crashing: CrashingInst
     notices = f"/api/notification/v1/applications/{chain.application}/notices"
     await crashing.send_with_crash(point, chain, "clerk", notices, channel="paper")
     await crashing.send_with_crash(point, chain, "executor", PAY_LISTS)
+    [request] = await list_waiting_ids(await chain.driver.stage.get_client("head"), chain.driver.stage.provider_code)
+    await crashing.send_with_crash(point, chain, "head", f"{COMMISSION}/confirmations/{request}/approval")
 
     cases = (await applicant.get("/api/cabinet/v1/applications"))["items"]
     states = [await applicant.get(f"/api/cabinet/v1/applications/{case['id']}") for case in cases]

@@ -64,7 +64,7 @@ BUDGET_TENGE = "900000000.00"
 POLL_SECONDS = 0.1
 PAY_LIST_INTERVAL_SECONDS = 1.0
 FINISH_TIMEOUT_SECONDS = 2 * TEST_TIMEOUT_SECONDS
-NOTHING_TO_PAY_CODES = ("nothing-due", "nobody-can-be-paid")
+NOTHING_TO_PAY_CODES = ("nothing-due", "nobody-can-be-paid", "confirmation-already-closed", "confirmation-outdated")
 
 
 @dataclass
@@ -101,7 +101,7 @@ class PlanDriver(RealTimeDriver):
         if self.plan.has_closed_account:
             await self._wait_for_bank("payment.returned")
             path = f"{COMMISSION_API}/entitlements/{self.application}/account"
-            await self.send_command("executor", path, {"iban": self.accounts[1]}, method="PUT")
+            await self.send_confirmed_command("executor", path, {"iban": self.accounts[1]}, method="PUT")
         await self._wait_for_bank("payment.confirmed")
         return ""
 
@@ -227,16 +227,24 @@ class Workload:
         await self._draw_pay_list()
 
     async def _draw_pay_list(self) -> None:
-        stage, key = self.stages[HARDSHIP_PROCEDURE], str(uuid4())
-        executor = await stage.get_client("executor")
+        stage = self.stages[HARDSHIP_PROCEDURE]
+        payments = f"{COMMISSION_API}/payments/{stage.provider_code}"
+        await self._send_competing_command("executor", f"{payments}/pay-lists")
+        for request in (await (await stage.get_client("head")).get(f"{payments}/confirmations"))["waiting"]:
+            approval = f"{COMMISSION_API}/confirmations/{request['id']}/approval"
+            if request["kind"] == "pay-list" and (number := await self._send_competing_command("head", approval)):
+                self.pay_lists.append(build_pay_list_order_path(stage.provider_code, int(number)))
+
+    async def _send_competing_command(self, handle: str, path: str) -> str | None:
+        """Return the id in the response, or None if another request has left nothing to do."""
+        official, key = await self.stages[HARDSHIP_PROCEDURE].get_client(handle), str(uuid4())
         try:
-            drawn = await executor.command(f"{COMMISSION_API}/payments/{stage.provider_code}/pay-lists", {}, key=key)
+            return str((await official.command(path, {}, key=key))["id"])
         except Answered as refusal:
             if refusal.problem.get("code") not in NOTHING_TO_PAY_CODES:
                 raise
             self.journal.record_expected_refusal(key, refusal.problem["code"])
-        else:
-            self.pay_lists.append(build_pay_list_order_path(stage.provider_code, int(drawn["id"])))
+            return None
 
     async def _observe(self) -> Observations:
         stage, finished = self.stages[HARDSHIP_PROCEDURE], [driver for driver in self.drivers if driver.is_finished]
@@ -281,7 +289,7 @@ async def run_workload(
 
 
 async def _prepare_stages(operator: Client) -> dict[str, SharedStage]:
-    """Create the officials, bodies and budget of both procedures, and switch on the hearing for hardship cases."""
+    """Create the officials, bodies and budget of both procedures."""
     hardship = SharedStage(operator.http, operator, load_all_editions()[HARDSHIP_PROCEDURE])
     await hardship.begin(START)
     grant = SharedStage(operator.http, operator, await _publish_grant_act(operator), clock_lock=hardship.clock_lock)

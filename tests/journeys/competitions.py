@@ -11,7 +11,8 @@ from services.intake.main import publish_editions
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import PublishedEdition, parse_edition
 from tests.journeys.installation import Installation
-from tests.journeys.successors import COMMISSION, Chain
+from tests.journeys.successors import COMMISSION, Chain, get_state
+from tests.support.hearing import waive_hearing
 from tests.support.law_today import local_time, prepare_case, prepare_stage
 
 
@@ -64,8 +65,11 @@ class Call:
     async def rank(
         self, day: str, totals: Mapping[str, int], *chains: Chain, first_sum: str | None = None
     ) -> list[tuple[str, str | None]]:
-        """Like `close_ranking`, but also approve the protocol and tell the applicants."""
+        """Like `close_ranking`, but also approve the protocol and tell the applicants. The losers waive their hearing."""
         await self.close_ranking(day, totals, *chains, first_sum=first_sum)
+        for chain in chains:
+            if ((await get_state(chain))["hearing"] or {}).get("state") == "open":
+                await waive_hearing(self.installation, chain.driver)
         steps = ("draw-protocol", "sign-protocol", "approve-protocol")
         await chains[0].play(*({"do": do, "at": f"{day} 1{hour}:00"} for hour, do in enumerate(steps, 1)))
         for chain in chains:

@@ -8,6 +8,7 @@ from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.journeys.filing import CABINET, COMMISSION, INTAKE
 from tests.journeys.installation import Installation, Json
 from tests.journeys.other_procedures import StepwiseDriver
+from tests.support.confirming import send_confirmed
 from tests.support.law_today import local_time
 
 NOTICE = {"do": "notify", "at": "2026-03-12 10:00"}
@@ -52,7 +53,7 @@ class ContestedCase:
     async def stop_after_three_payments(self) -> None:
         """Pay March to May, and stop the benefit from April. Two months, 8,650 tenge, are then owed."""
         await self.move_clock("2026-05-04 10:00")
-        await self.executor.command(f"{self.entitlement}/payments", {})
+        await send_confirmed(self.driver.stage, f"{self.entitlement}/payments")
         await self.executor.command(f"{self.entitlement}/stop", {"ground": "moved-away", "since": "2026-04-10"})
 
     async def read_complaint(self) -> Json:

@@ -6,14 +6,23 @@ from decimal import Decimal
 from typing import Any
 
 from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.step_requests import confirm_waiting_requests
 from reglament.examples.format import ScriptedCaseAction
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation, Json
+from tests.support.confirming import send_confirmed
 from tests.support.law_today import local_time
 
 INTAKE = "/api/intake/v1"
 COMMISSION = "/api/commission/v1"
-REFUSAL = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "unreliable-data"}
+
+
+def build_heard_refusal(ground: str = "unreliable-data") -> tuple[Json, Json]:
+    """Return the acts that announce a refusal on Thursday 5 March 2026, and make it after three working days."""
+    return (
+        {"do": "intend-refusal", "at": "2026-03-05 15:00", "ground": ground},
+        {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused"},
+    )
 
 
 @dataclass
@@ -47,6 +56,15 @@ class Chain:
     async def send(self, official: str, path: str, **body: Any) -> Json:
         return await self.installation.send_ok(await self.driver.stage.get_client(official), path, body)
 
+    async def send_confirmed(self, path: str, **body: Any) -> Json:
+        return await send_confirmed(self.driver.stage, path, body)
+
+    async def confirm_heads_request(self) -> None:
+        """Confirm, as the executor, what a raise or a ruling has queued."""
+        await self.installation.wait_until_consistent(self.application)
+        stage = self.driver.stage
+        assert await confirm_waiting_requests(await stage.get_client("executor"), stage.provider_code, self.application)
+
     async def send_refused(self, official: str, path: str, **body: Any) -> str:
         """Send a command that must be refused, and return the error code."""
         return str(
@@ -69,7 +87,7 @@ class Chain:
 
     async def pay(self) -> str:
         """Pay all that is due, and return the sum that the applicant is told."""
-        paid = await self.send("executor", f"{COMMISSION}/entitlements/{self.application}/payments")
+        paid = await self.send_confirmed(f"{COMMISSION}/entitlements/{self.application}/payments")
         return str((await self.driver.fetch_case_state(paid["after"]))["given"]["payments"][-1]["sum"])
 
     async def download_documents(self, application: str) -> list[bytes]:

@@ -3,6 +3,8 @@
 from dataclasses import dataclass
 from typing import Any
 
+from reglament.demo import step_requests
+from reglament.demo.scripted_case import ScriptedCase
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.editions import PublishedEdition
 from tests.journeys.installation import Installation
@@ -11,6 +13,13 @@ from tests.support.law_today import HARDSHIP_ACTS, build_hardship, local_time, p
 
 Json = dict[str, Any]
 REASONS = "Сіз басқа ауданда тіркелгенсіз."
+
+
+async def waive_hearing(installation: Installation, case: ScriptedCase) -> None:
+    """The applicant answers the announcement at once, so that no test has to wait for days."""
+    await installation.wait_until_consistent(case.application)
+    await case.send_applicant_request(*step_requests.waive_hearing(case.application))
+    await installation.wait_until_consistent(case.application)
 
 
 @dataclass

@@ -34,7 +34,7 @@ class TestEveryRoute:
     @pytest.mark.parametrize("prefix", variations([INTAKE, COMMISSION, NOTIFICATION, CABINET], always=[CABINET]))
     @pytest.mark.typesets
     async def test_no_route_returns_a_server_error_for_bad_input(self, installation: Installation, prefix: str) -> None:
-        body = await form_separate_body(installation, ["chair", "member-1"])
+        body = await form_separate_body(installation, ["chair", "member-1", "member-2"])
         sitting = await create_convened_sitting(installation, body=body)
         existing_ids = {"application": sitting.applications[0].id, "sitting": sitting.id, "body": body}
         openapi = (await installation.http.get(f"{prefix}/openapi.json")).json()

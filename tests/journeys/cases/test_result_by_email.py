@@ -21,7 +21,7 @@ from tests.journeys.result_mail import (
     list_attachments,
     mail_server,  # noqa: F401 - a fixture
 )
-from tests.journeys.successors import REFUSAL, Chain
+from tests.journeys.successors import Chain, build_heard_refusal
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support import law_today
 
@@ -80,7 +80,7 @@ class TestOtherResults:
         chain = Chain(
             installation, await law_today.prepare_case(installation, law_today.build_short_hardship(), [REGISTRATION])
         )
-        await chain.play(REGISTRATION, REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
+        await chain.play(REGISTRATION, *build_heard_refusal(), {"do": "notify", "at": "2026-03-12 10:00"})
         refused = chain.application
         await installation.wait_until_consistent(refused)
         await installation.send_ok(await chain.driver.get_applicant_client(), build_result_mail_path(refused), {})

@@ -8,6 +8,7 @@ from jsonschema import Draft202012Validator
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.online_filing import fill_draft_application
+from reglament.demo.step_requests import upload_case_scan
 from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
 from shared.case.answers import collect_case_answers
@@ -92,6 +93,15 @@ async def test_skipped_step_stays_skipped(installation: Installation, hives: Dem
     await installation.send_refused(clerk, path, body, code="correction-changes-steps", status=422)
 
 
+async def refuse_after_hearing(hives: DemoEnvironment, application: str, **fields: object) -> None:
+    executor, path = await hives.get_client("executor"), f"{APPLICATIONS}/{application}"
+    refusal = {"ground": "unhealthy", "reasons": "The hives are ill."}
+    await executor.command(f"{path}/hearing/announcements", refusal)
+    clerk = await hives.get_client("clerk")
+    await clerk.command(f"{path}/hearing/waiver", {"scans": [await upload_case_scan(clerk, application, "Waiver")]})
+    await executor.command(f"{path}/refusal", refusal | fields)
+
+
 async def test_check_needs_its_answers_unless_it_refuses(installation: Installation, hives: DemoEnvironment) -> None:
     admitted, refused = [await register(installation, hives, IMPORTED_HIVE, "certificate") for _ in range(2)]
     executor, path = await hives.get_client("executor"), f"{APPLICATIONS}/{admitted}/admission"
@@ -99,8 +109,7 @@ async def test_check_needs_its_answers_unless_it_refuses(installation: Installat
     assert list_pointers(problem) == {"/answers/hives.1.healthy"}
     await executor.command(path, {"answers": {"hives.1.healthy": "true"}})
     assert (await read_answers(installation, admitted))["hives.1.healthy"] == "true"
-    body = {"ground": "unhealthy", "reasons": "The hives are ill."}
-    await executor.command(f"{APPLICATIONS}/{refused}/refusal", body)
+    await refuse_after_hearing(hives, refused)
 
 
 async def test_five_hundred_rows_fit_an_event(installation: Installation, hives: DemoEnvironment) -> None:
@@ -180,8 +189,7 @@ async def test_form_of_a_report_is_enough_to_answer_it(installation: Installatio
 
 async def test_successor_keeps_only_the_applicants_answers(installation: Installation, hives: DemoEnvironment) -> None:
     refused = await register(installation, hives, IMPORTED_HIVE, "certificate")
-    body = {"ground": "unhealthy", "reasons": "The hives are ill.", "field_answers": {"hives.1.healthy": "false"}}
-    await (await hives.get_client("executor")).command(f"{APPLICATIONS}/{refused}/refusal", body)
+    await refuse_after_hearing(hives, refused, field_answers={"hives.1.healthy": "false"})
     before = await read_answers(installation, refused)
     cancelled = await installation.send_ok(
         await hives.get_client("head"), f"{APPLICATIONS}/{refused}/cancellation", {"reason": "Wrong"}

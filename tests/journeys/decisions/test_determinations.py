@@ -17,6 +17,7 @@ from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
+from tests.support.hearing import waive_hearing
 from tests.support.messages import list_step_messages
 from tests.support.variations import exhaustive_case
 
@@ -140,7 +141,7 @@ class TestReportCorrection:
     async def test_corrected_report_updates_cabinet_document_and_refusal_grounds(
         self, installation: Installation
     ) -> None:
-        case = await play_until_before(installation, WELL, "determine", "refused")
+        case = await play_until_before(installation, WELL, "intend-refusal", "refused")
         at = f"{EXPERTISE}/applications/{case.application}/reports"
         old_code = await read_verification_code(case, f"{at}/inspection/paper")
         grant = (await get_available_commands(case, "head", COMMISSION))["grant-service"]
@@ -158,7 +159,7 @@ class TestReportCorrection:
         assert "Положительное" in await read_document_text(case, f"{at}/inspection/paper")
         assert (await installation.http.get(f"{EXPERTISE}/papers/codes/{old_code}")).json()["code"] == "replaced"
         await installation.wait_until_consistent(case.application)
-        form = (await get_available_commands(case, "head", COMMISSION))["refuse-service"]["form"]
+        form = (await get_available_commands(case, "head", COMMISSION))["intend-refusal"]["form"]
         offered = {ground["const"] for ground in form["properties"]["ground"]["oneOf"]}
         assert offered & {ground.code for ground in case.procedure.refusal_grounds} == {"incomplete"}
         ground = next(g.code for g in case.stage.published.edition.procedure.refusal_grounds if g.shown_by)
@@ -233,7 +234,9 @@ class TestDeterminationCorrection:
             code="determination-stands",
             status=409,
         )
-        paid = await case.send_command("executor", f"{COMMISSION}/entitlements/{case.application}/payments", {})
+        paid = await case.send_confirmed_command(
+            "executor", f"{COMMISSION}/entitlements/{case.application}/payments", {}
+        )
         assert [payment["sum"] for payment in (await case.fetch_case_state(paid))["given"]["payments"]] == ["40000.00"]
 
     async def test_correction_to_a_refusal_cancels_payments_and_frees_the_year(
@@ -244,6 +247,8 @@ class TestDeterminationCorrection:
         await installation.send_refused(
             head, f"{determination_path(second)}/grant", SUBSIDY_REQUEST, code="given-already", status=409
         )
+        await case.send_command("head", f"{determination_path(case)}/announcements", REFUSAL_REQUEST)
+        await waive_hearing(installation, case)
         await case.send_command(
             "head", f"{determination_path(case)}/corrections/refusal", REFUSAL_REQUEST | CORRECTION_REASON
         )
@@ -298,5 +303,5 @@ async def test_payment_waits_for_a_notice_that_is_in_transit(installation: Insta
         await case.results.notify_applicant(case.example_case.acts[-1])
         early = await installation.send(executor, path, {})
     assert (early.status_code, early.json()["code"], early.headers["Retry-After"]) == (409, "not-told-yet", "1")
-    paid = await case.send_command("executor", path, {})
+    paid = await case.send_confirmed_command("executor", path, {})
     assert [payment["sum"] for payment in (await case.fetch_case_state(paid))["given"]["payments"]] == ["400000.50"]

@@ -70,6 +70,7 @@ class TestRefusedByCouncil:
         """The refusal is prepared on Friday 29 November 2024 and issued on Tuesday 3 December."""
         acts = json.loads(json.dumps(EXTRACT_ACTS).replace("2019", "2024"))
         acts = [act | ALL_VOTES_AGAINST if act["do"] == "decide" else act for act in acts]
+        acts.insert([act["do"] for act in acts].index("decide") + 1, {"do": "waive-hearing", "at": "2024-11-28 12:00"})
         case = await law_today.prepare_case(installation, law_today.build_grant("council", "infrastructure"), acts)
         state = await case.play_all_actions()
         assert (state["status"]["code"], list_step_messages(state)[-1]["template"]) == ("refused", "result-refusal")

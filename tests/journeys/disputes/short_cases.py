@@ -4,7 +4,7 @@ from decimal import Decimal
 
 from tests.journeys.complaints import NOTICE, ContestedCase
 from tests.journeys.installation import Installation, Json
-from tests.journeys.successors import Chain
+from tests.journeys.successors import Chain, build_heard_refusal
 from tests.support.hearing import HeardCase, prepare_heard_case
 from tests.support.law_today import HARDSHIP_ACTS, build_short_hardship, prepare_case
 
@@ -20,7 +20,7 @@ async def play_case(installation: Installation, *acts: Json) -> ContestedCase:
 
 
 async def play_refusal(installation: Installation) -> ContestedCase:
-    return await play_case(installation, DECISION | {"outcome": "refused", "ground": "not-resident"}, NOTICE)
+    return await play_case(installation, *build_heard_refusal("not-resident"), NOTICE)
 
 
 async def play_monthly_grant(installation: Installation) -> ContestedCase:

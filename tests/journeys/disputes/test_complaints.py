@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 
+from reglament.demo.step_requests import confirm_waiting_requests
 from services.intake.disputes.complaint import handlers
 from tests.journeys.disputes.short_cases import (
     play_monthly_grant,
@@ -80,6 +81,8 @@ async def test_debt_is_not_asked_for_during_a_complaint_and_goes_with_the_stop(i
     assert (await case.executor.get(case.entitlement))["disputed"]
 
     await case.head.command(f"{complaint}/satisfaction", REASONS)
+    await installation.wait_until_consistent(case.driver.application)
+    await confirm_waiting_requests(case.executor, case.driver.stage.provider_code, case.driver.application)
     given = (await case.read_cabinet())["given"]
     assert (given["stopped"], given["owed"], given["disputed"]) == (None, "0.00", False)
     assert [await case.count_events(name) for name in ("GrantResumed", "DecisionCancelled")] == [1, 0]

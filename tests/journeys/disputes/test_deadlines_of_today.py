@@ -5,6 +5,7 @@ import pytest
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.filing import NOTIFICATION
 from tests.journeys.installation import Installation
+from tests.support.confirming import send_confirmed
 from tests.support.law_today import HARDSHIP_ACTS, build_hardship, prepare_case
 from tests.support.messages import list_step_messages
 
@@ -40,6 +41,6 @@ async def test_hardship_case_from_the_last_day_to_announce_to_its_payment(instal
     assert [(t["kind"], t["due"]) for t in await list_tasks("executor")] == [("carry_out", "2026-03-17T18:30:00+05:00")]
     entitlement = f"/api/commission/v1/entitlements/{application}"
     assert (await read("executor", entitlement))["pay_by"] == state["given"]["pay_by"]
-    await installation.send_ok(await driver.stage.get_client("executor"), f"{entitlement}/payments", {})
+    await send_confirmed(driver.stage, f"{entitlement}/payments")
     assert (await read("head", case_path))["given"]["pay_by"] is None
     assert await list_tasks("executor") == []

@@ -27,10 +27,11 @@ from tests.journeys.downloads import download_case_file
 from tests.journeys.installation import Installation
 from tests.journeys.other_procedures import EXTRACT_ACTS, StepwiseDriver
 from tests.journeys.paper_sittings import hold_sittings_on_paper
+from tests.journeys.successors import build_heard_refusal
 from tests.support.law_today import HARDSHIP_ACTS, build_grant, build_hardship, build_short_hardship, prepare_case
 
 HIGHER_BODY = {"kk": "Облыстық басқарма", "ru": "Областное управление", "en": "The region's department"}
-REFUSAL = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "not-as-required"}
+HEARD_REFUSAL = build_heard_refusal("not-as-required")
 GRANT = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "granted", "what": "low-income"}
 NOTICE = {"do": "notify", "at": "2026-03-12 10:00"}
 
@@ -65,10 +66,10 @@ async def prepare_with_papers(
 
 
 async def play_decision(
-    installation: Installation, decision: dict[str, Any], templates: dict[str, str] | None = None
+    installation: Installation, *acts: dict[str, Any], templates: dict[str, str] | None = None
 ) -> StepwiseDriver:
     published = build_short_hardship("law")
-    case = await prepare_with_papers(installation, published, REGISTRATION, decision, NOTICE, templates=templates)
+    case = await prepare_with_papers(installation, published, REGISTRATION, *acts, NOTICE, templates=templates)
     await case.play_all_actions()
     await installation.wait_until_consistent(case.application)
     return case
@@ -88,7 +89,7 @@ async def read_pdf(installation: Installation, reader: Client, href: str) -> str
 @pytest.fixture(scope="module")
 async def refused_case(installation: Installation) -> StepwiseDriver:
     """A case that was refused after a sitting and a message from its applicant. Its tests only read it."""
-    case = await prepare_with_papers(installation, build_hardship("law"), *HARDSHIP_ACTS, REFUSAL, NOTICE)
+    case = await prepare_with_papers(installation, build_hardship("law"), *HARDSHIP_ACTS, *HEARD_REFUSAL, NOTICE)
     hold_sittings_on_paper(case)
     await case.play_until("sign-protocol")
     path = f"/api/intake/v1/applications/{case.application}/messages"
@@ -145,7 +146,7 @@ async def test_own_template_without_the_note_gives_six_months(
     built_in = (BUILT_IN_TEMPLATES_DIR / f"{kind}.typ").read_text()
     template, count = re.subn(r"^#.*closing\(\).*$", call, built_in, flags=re.MULTILINE)
     assert count == 1
-    case = await play_decision(installation, REFUSAL, templates={f"papers/{kind}.typ": template})
+    case = await play_decision(installation, *HEARD_REFUSAL, templates={f"papers/{kind}.typ": template})
     shown = await (await case.get_applicant_client()).get(f"/api/intake/v1/applications/{case.application}")
     assert shown["remedies"]["complain_by"] == last_day
 

@@ -89,7 +89,7 @@ async def test_paid_contract_becomes_a_debt_until_a_complaint_restores_it(instal
         *({"do": "sign-contract", "at": "2026-03-20 16:00", "party": p} for p in ("applicant", "provider"))
     )
     path = f"{COMMISSION}/contracts/{chain.application}"
-    await chain.send("executor", f"{path}/payments", order=1, on="2026-03-20", reference="PP-1")
+    await chain.send_confirmed(f"{path}/payments", order=1, on="2026-03-20", reference="PP-1")
     assert (await revoke(chain, "1 000 000"))["grant_payment"]["owed"] == "1000000.00"
     assert await count_revoked(chain) == (1, "1000000.00", [("Granted; Cancelled for false documents", 10**6, 10**6)])
     assert get_benefit_granted_to_applicant(await installation.load_case("intake", chain.application)) is None
@@ -107,7 +107,7 @@ async def test_paid_contract_becomes_a_debt_until_a_complaint_restores_it(instal
         assert words in (await open_path(installation, head, page)).text
 
     for reference in ("PP-2", "PP-3"):
-        await chain.send("executor", f"{path}/repayments", sum="200000", on="2026-04-09", reference=reference)
+        await chain.send_confirmed(f"{path}/repayments", sum="200000", on="2026-04-09", reference=reference)
     assert ((await get_state(chain))["grant_payment"]["owed"], await chain.get_reserved()) == ("600000.00", "600000.00")
     assert await chain.send_refused("executor", f"{path}/restoration") == "contract-not-awaiting-restoration"
 
@@ -153,7 +153,7 @@ async def test_only_a_complaint_resumes_a_revoked_benefit(installation: Installa
     complaint = await send_as_applicant(chain, "complaints", about="stop", text="Келіспеймін.")
     assert await chain.send_refused("head", f"{path}/revocation/announcement", reasons=REASONS) == "grant-contested"
     await chain.send("head", f"{path}/complaints/{complaint['id']}/satisfaction", reasons="Көшпеген.")
-    await get_state(chain)
+    await chain.confirm_heads_request()
     await get_state(chain)
     old = f"{path}/complaints/{(await send_as_applicant(chain, 'complaints', about='decision', text='Аз.'))['id']}"
     await chain.send("clerk", f"{old}/withdrawal")
@@ -166,5 +166,7 @@ async def test_only_a_complaint_resumes_a_revoked_benefit(installation: Installa
     assert await chain.send_refused("head", f"{old}/satisfaction", reasons="Сома аз.") == "revocation-stands"
     resumption = f"{COMMISSION}/entitlements/{chain.application}/resumption"
     assert await chain.send_refused("executor", resumption, ground="unreliable-data", reason="-") == "grant-is-revoked"
-    given = (await quash(chain))["given"]
+    await quash(chain)
+    await chain.confirm_heads_request()
+    given = (await get_state(chain))["given"]
     assert (given["owed"], given["stopped"]) == ("0.00", None)

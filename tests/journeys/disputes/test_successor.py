@@ -22,8 +22,8 @@ from tests.journeys.installation import Installation
 from tests.journeys.successors import (
     COMMISSION,
     INTAKE,
-    REFUSAL,
     Chain,
+    build_heard_refusal,
 )
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.law_today import build_grant, prepare_case
@@ -36,7 +36,7 @@ NEW_DECISION = {"do": "determine", "at": "2026-05-20 10:00"}
 async def test_cancelled_refusal_is_granted_from_the_month_of_applying(installation: Installation) -> None:
     """Cancelled on 13 May, the decision is due in 8 working days. March to December are 10 months, of which 3 are due."""
     chain = await begin_chain(installation, budget=43_250)
-    await chain.play(REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
+    await chain.play(*build_heard_refusal(), {"do": "notify", "at": "2026-03-12 10:00"})
     old, documents = chain.application, await chain.download_documents(chain.application)
     state = await chain.cancel_refusal("2026-05-13 11:00")
     assert state["decision_due"] == "2026-05-25T18:30:00+05:00"
@@ -96,7 +96,7 @@ async def test_successor_annulled_by_an_earlier_release_leaves_the_old_benefit(i
 @ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 async def test_concurrent_cancellations_register_one_successor(installation: Installation) -> None:
     chain = await begin_chain(installation)
-    await chain.play(REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
+    await chain.play(*build_heard_refusal(), {"do": "notify", "at": "2026-03-12 10:00"})
     head, path = await chain.driver.stage.get_client("head"), f"{INTAKE}/applications/{chain.application}/cancellation"
     responses = await asyncio.gather(*(installation.send(head, path, {"reason": "-"}) for _ in range(4)))
     assert sorted(response.is_success for response in responses) == [False, False, False, True]

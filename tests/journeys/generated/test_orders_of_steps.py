@@ -105,10 +105,10 @@ async def test_contract_of_a_corrected_grant_is_shown_to_nobody(installation: In
     player = await start_determined_contract(installation, tmp_path, decide="refused", determine="granted")
     await player.play(until="notify")
     assert "contract" in await list_documents(player, "head")
-    clerk = await player.stage.get_client("clerk")
-    offers = await fetch_available_commands(clerk, player.application, "commission")
+    decider = await player.stage.get_client("decider")
+    offers = await fetch_available_commands(decider, player.application, "commission")
     [href] = [o["href"] for o in offers if {"ground", "correction"} <= o["form"]["properties"].keys()]
-    await clerk.command(href, {"ground": "unreliable-data", "reasons": "-", "correction": "-"})
+    await decider.command(href, {"ground": "unreliable-data", "reasons": "-", "correction": "-"})
     assert "contract" not in await list_documents(player, "head")
     await player.play()
     assert await list_documents(player, "applicant") == ["refusal"]
@@ -147,7 +147,9 @@ async def test_skipped_step_supports_no_ground_and_cannot_be_done(installation: 
     await player.play(until="determine")
     path = f"/api/commission/v1/determinations/{player.application}/refusal"
     clerk, refusal = await player.stage.get_client("clerk"), {"ground": "unsafe", "reasons": "-"}
-    await installation.send_refused(clerk, path, refusal, code="refusal-ground-needs-step", status=422)
+    await installation.send_refused(
+        await player.stage.get_client("decider"), path, refusal, code="refusal-ground-needs-step", status=422
+    )
     path = f"/api/expertise/v1/applications/{player.application}/reports"
     report = {"step": "report", "outcome": "positive", "findings": "-"}
     await installation.send_refused(clerk, path, report, code="not-in-this-case", status=409)

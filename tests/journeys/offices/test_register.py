@@ -22,6 +22,7 @@ from shared.refusal import DatabaseUnavailable
 from tests.journeys.installation import Installation
 from tests.journeys.register_cases import play_register_cases
 from tests.journeys.social_assistance import prepare_short_case
+from tests.support.confirming import send_confirmed
 
 REGISTER = "/api/intake/v1/register"
 RECEIVED_DAY = {"from": "2015-11-23", "to": "2015-11-23"}
@@ -165,8 +166,7 @@ async def test_erased_person_counts_without_a_name(office: Office, monkeypatch: 
     await installation.wait_until_consistent(case.application)
     office = replace(office, cases={"granted": case})
     before = await office.head.get(f"{REGISTER}/counts", **RECEIVED_DAY, outcome="granted")
-    executor = await case.stage.get_client("executor")
-    await executor.command(f"/api/commission/v1/entitlements/{case.application}/payments", {})
+    await send_confirmed(case.stage, f"/api/commission/v1/entitlements/{case.application}/payments")
     await installation.wait_until_consistent(case.application)
     await case.stage.move_demo_clock(case.parse_local_time("2021-05-06 10:00"))
     person = (await installation.load_case("intake", case.application)).person

@@ -29,7 +29,7 @@ async def draw_pay_list(chain: Chain, day: str) -> list[str]:
     await chain.driver.stage.move_demo_clock(local_time(f"{day} 15:00"))
     path = f"{COMMISSION}/payments/{chain.driver.stage.provider_code}/pay-lists"
     await chain.installation.wait_until_consistent(chain.application)
-    drawn = await chain.send("executor", path)
+    drawn = await chain.send_confirmed(path)
     _, table = await (await chain.driver.stage.get_client("executor")).file(f"{path}/{drawn['id']}")
     return [f"{row[4]:.2f}" for row in list(load_workbook(BytesIO(table)).worksheets[0].values)[1:]]
 
@@ -107,6 +107,7 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     await chain.leave_in_budget(Decimal(37060))
     await chain.send("head", path, **born)
     assert await chain.send_refused("head", path, **born) == "recalculation-changes-nothing"
+    await chain.confirm_heads_request()
     assert await draw_pay_list(chain, "2026-03-03") == ["37060.00"]
     text, shown = await read_document(chain, COMMISSION, "recalculation")
     assert all(part in text for part in ("Бала туды.", NEWBORN["name"], "48 240")), text
@@ -142,7 +143,7 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
         "The benefit was recalculated after the hearing"
         in (await open_path(installation, head, f"/cases/{chain.application}")).text
     )
-    await chain.send("executor", f"{COMMISSION}/entitlements/{chain.application}/returns", sum="10000")
+    await chain.send_confirmed(f"{COMMISSION}/entitlements/{chain.application}/returns", sum="10000")
     assert await chain.get_reserved() == "55908.00"
 
     await chain.send("head", path, **richest, announce=True)
@@ -169,6 +170,7 @@ async def test_late_reduction_has_its_own_hearing_and_complaint(installation: In
     born = build_answers("300000", "2026-02-25")
     await chain.send("head", path, since="2026-03-01", answers=born, household=household, reasons="Бала туды.")
     assert (await get_state(chain))["hearing"]["state"] == "open"
+    await chain.confirm_heads_request()
     assert await draw_pay_list(chain, "2026-09-14") == ["37060.00"]
     assert (await get_recalculation_form(chain))["household"]["default"] == household
     await chain.send("head", path, **richer | {"answers": build_answers("330000", "2026-02-25")})

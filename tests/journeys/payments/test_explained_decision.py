@@ -10,6 +10,7 @@ from tests.journeys.erasure import erase_applicant, open_path
 from tests.journeys.installation import Installation, Json
 from tests.journeys.successors import COMMISSION, INTAKE, Chain, read_document, send_as_applicant
 from tests.journeys.targeted_assistance import ACTS, FAMILY, INCOMES, enter_poverty_line
+from tests.support.hearing import waive_hearing
 from tests.support.law_today import HARDSHIP_ACTS, prepare_case, take_over_procedure
 
 CHILDREN = [{"born": born} for born in ("2012-05-05", "2021-07-07", "2023-08-08")]
@@ -106,10 +107,18 @@ async def test_check_cannot_refuse_on_a_false_ground(installation: Installation)
     acts = [HARDSHIP_ACTS[0] | {"answers": {"costs": "24690"}}]
     chain = Chain(installation, await prepare_case(installation, parse_edition(canonical(edition)), acts))
     await chain.play(*acts)
-    offered = (await list_commands(chain, INTAKE, "executor"))["refuse"]["form"]["properties"]["ground"]["oneOf"]
+    offered = (await list_commands(chain, INTAKE, "executor"))["intend-refusal"]["form"]["properties"]["ground"][
+        "oneOf"
+    ]
     assert {"low", "high"} & {option["const"] for option in offered} == {"high"}
-    path = f"{INTAKE}/applications/{chain.application}/refusal"
-    assert await chain.send_refused("executor", path, ground="low", reasons="-") == "ground-does-not-apply"
-    await chain.send("executor", path, ground="high", reasons="-")
+    path = f"{INTAKE}/applications/{chain.application}"
+    for route in ("hearing/announcements", "refusal"):
+        assert (
+            await chain.send_refused("executor", f"{path}/{route}", ground="low", reasons="-")
+            == "ground-does-not-apply"
+        )
+    await chain.send("executor", f"{path}/hearing/announcements", ground="high", reasons="-")
+    await waive_hearing(installation, chain.driver)
+    await chain.send("executor", f"{path}/refusal", ground="high", reasons="-")
     assert await list_bases_for_applicant(chain) == ["decision"]
     assert "24 690" in (await read_document(chain, INTAKE, "refusal"))[0]

@@ -9,6 +9,7 @@ from openpyxl import load_workbook
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import FictionalApplicant, make_fictional_iban
+from reglament.demo.step_requests import confirm_waiting_requests
 from tests.journeys.installation import Installation, Json
 from tests.journeys.officials import (
     HARDSHIP,
@@ -17,6 +18,7 @@ from tests.journeys.officials import (
     prepare_example_case,
 )
 from tests.journeys.social_assistance import grant_benefit
+from tests.support.confirming import send_confirmed
 from tests.support.messages import list_step_messages
 
 COMMISSION, PROVIDER = "/api/commission/v1", "sozak-social"
@@ -42,6 +44,7 @@ async def draw_pay_list(installation: Installation, case: ExampleCaseDriver) -> 
     drawn = (await installation.send(executor, f"{PAYMENTS}/pay-lists", {})).json()
     if drawn.get("code") in ("nobody-can-be-paid", "nothing-due"):
         return []
+    await confirm_waiting_requests(await case.stage.get_client("head"), PROVIDER, None)
     return await read_accounts(executor, f"{PAYMENTS}/pay-lists/{drawn['id']}", case.applicant.number)
 
 
@@ -97,16 +100,16 @@ async def test_applicant_stays_due_and_is_told_why_until_the_account_can_be_used
     messages = list_step_messages(state)
     assert [message["template"] for message in messages].index("payment-held") == len(messages) - 1
     assert "To get the money, give your bank account" in messages[-2]["text"]
-    await executor.command(f"{entitlement}/account", {"iban": OTHER_ACCOUNT}, method="PUT")
+    await send_confirmed(case.stage, f"{entitlement}/account", {"iban": OTHER_ACCOUNT}, method="PUT")
     assert await draw_pay_list(installation, case) == [OTHER_ACCOUNT]
 
-    await executor.command(f"{entitlement}/sent-back", {"month": "2015-12-01", "reason": "Счёт закрыт"})
+    await send_confirmed(case.stage, f"{entitlement}/sent-back", {"month": "2015-12-01", "reason": "Счёт закрыт"})
     assert await draw_pay_list(installation, case) == []
     await installation.send_refused(
         executor, f"{entitlement}/payments", {}, code="payment-came-back-from-account", status=409
     )
     assert (await read_state(installation, case))["given"]["held"] == "returned"
-    await executor.command(f"{entitlement}/cash", {}, method="PUT")
+    await send_confirmed(case.stage, f"{entitlement}/cash", method="PUT")
     assert await draw_pay_list(installation, case) == ["In cash"]
     state = await read_state(installation, case)
     assert (state["given"]["held"], list_step_messages(state)[-1]["template"]) == (None, "payment-in-cash")
@@ -125,6 +128,8 @@ async def test_corrected_account_needs_a_second_official_like_any_other(installa
     wrong = {"reason": "-", "payment": {"iban": OTHER_ACCOUNT[:-1] + "1"}}
     await installation.send_refused(clerk, href, wrong, code="no-bank-account", status=422)
     await clerk.command(href, {"reason": "-", "payment": {"cash": True}})
+    await installation.wait_until_consistent(case.application)
+    await confirm_offered(head, f"{COMMISSION}/applications/{case.application}")
     assert list_step_messages(await read_state(installation, case))[-1]["template"] == "cash-chosen"
     await clerk.command(href, {"reason": "-", "payment": {"iban": OTHER_ACCOUNT.lower()}})
     assert (await read_state(installation, case))["payment"]["cash"]

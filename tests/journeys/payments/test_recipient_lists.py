@@ -20,6 +20,7 @@ from tests.journeys.households import HARDSHIP, register_household
 from tests.journeys.installation import Installation
 from tests.journeys.officials import prepare_example_case
 from tests.journeys.social_assistance import MEMORIAL_DAYS_PROCEDURE, approve_list, pay_list, propose_list
+from tests.support.confirming import send_confirmed
 
 INTAKE = "/api/intake/v1"
 COMMISSION = "/api/commission/v1"
@@ -210,7 +211,7 @@ async def test_stopped_person_is_shown_as_struck_and_not_erased_while_in_debt(in
     await installation.send_refused(installation.operator, erasure, code="grant-runs", status=409)
     owing = await executor.get(f"{COMMISSION}/payments/sozak-social/entitlements", part="owing", after=after)
     [share] = [entry["id"] for entry in owing["items"] if entry["iin"] == left]
-    await executor.command(f"{COMMISSION}/entitlements/{share}/returns", {"sum": "10605.00"})
+    await send_confirmed(case.stage, f"{COMMISSION}/entitlements/{share}/returns", {"sum": "10605.00"})
     await installation.wait_until_consistent(f"{case.application}:1")
     await installation.send_ok(installation.operator, erasure)
     assert (await executor.get(f"{COMMISSION}/entitlements/{share}"))["name"] == ""

@@ -11,6 +11,7 @@ from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation
 from tests.journeys.social_assistance import grant_benefit, play_acts, prepare_hardship_case, prepare_short_case
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
+from tests.support.confirming import send_confirmed
 from tests.support.messages import list_step_messages
 
 
@@ -25,25 +26,25 @@ class TestMonthlyBenefit:
         assert case.state["given"]["gives"]["sum"] == "1\N{NO-BREAK SPACE}982 tenge, every month, payments: 3"
         executor, path = await case.stage.get_client("executor"), f"/api/commission/v1/entitlements/{case.application}"
         await case.stage.move_demo_clock(case.parse_local_time("2016-01-05 10:00"))
-        await executor.command(f"{path}/payments", {})
+        await send_confirmed(case.stage, f"{path}/payments")
         await executor.command(f"{path}/stop", {"ground": "moved-away", "since": "2015-12-20"})
-        done = await executor.command(f"{path}/returns", {"sum": "1000.00"})
+        done = await send_confirmed(case.stage, f"{path}/returns", {"sum": "1000.00"})
         given = (await case.fetch_case_state(done["after"]))["given"]
         assert [p["sum"] for p in given["payments"]] == ["5946.00"]
         assert (given["stopped"]["since"], given["owed"]) == ("2015-12-01", "2964.00")
         assert (given["overpaid"], given["returned"], len(given["payments"][0]["months"])) == ("3964.00", "1000.00", 3)
-        done = await executor.command(f"{path}/sent-back", {"month": "2016-01-01", "reason": "-"})
+        done = await send_confirmed(case.stage, f"{path}/sent-back", {"month": "2016-01-01", "reason": "-"})
         assert (await case.fetch_case_state(done["after"]))["given"]["owed"] == "982.00"
 
     async def test_benefit_resumes_after_a_mistaken_stop_and_blocks_erasure(self, installation: Installation) -> None:
         """November and December are paid on 7 December; January is still to come."""
         case = await grant_benefit(installation, "currency-fall")
         executor, path = await case.stage.get_client("executor"), f"/api/commission/v1/entitlements/{case.application}"
-        await executor.command(f"{path}/payments", {})
+        await send_confirmed(case.stage, f"{path}/payments")
         request = {"number": case.applicant.number, "ground": "death", "since": "2015-12-05"}
         done = await executor.command("/api/commission/v1/payments/sozak-social/circumstances", request)
         assert (await case.fetch_case_state(done["after"]))["given"]["owed"] == "1982.00"
-        done = await executor.command(f"{path}/resumption", {"ground": "death", "reason": "-"})
+        done = await send_confirmed(case.stage, f"{path}/resumption", {"ground": "death", "reason": "-"})
         state = await case.fetch_case_state(done["after"])
         assert (state["given"]["stopped"], list_step_messages(state)[-1]["title"]) == (
             None,

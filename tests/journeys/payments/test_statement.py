@@ -3,6 +3,7 @@
 from tests.journeys.erasure import erase_applicant
 from tests.journeys.installation import Installation, Json
 from tests.journeys.social_assistance import PAYMENTS, grant_benefit
+from tests.support.confirming import send_confirmed
 from tests.support.waiting import eventually
 
 COMMISSION = "/api/commission/v1"
@@ -10,8 +11,8 @@ COMMISSION = "/api/commission/v1"
 
 async def test_totals_survive_an_erasure_and_a_rebuild_but_name_nobody(installation: Installation) -> None:
     case = await grant_benefit(installation, "sanatorium")
-    executor, head = [await case.stage.get_client(name) for name in ("executor", "head")]
-    await executor.command(f"{COMMISSION}/entitlements/{case.application}/payments", {"reference": "PP-1"})
+    head = await case.stage.get_client("head")
+    await send_confirmed(case.stage, f"{COMMISSION}/entitlements/{case.application}/payments", {"reference": "PP-1"})
     await installation.wait_until_consistent(case.application)
     pool = installation.system.nodes["commission"].store.pool
 

@@ -25,6 +25,7 @@ from tests.journeys.social_assistance import (
     propose_list,
 )
 from tests.support.agencies import AGENCIES_API, AddedAgency
+from tests.support.confirming import send_confirmed
 from tests.support.examples import run_example
 from tests.support.messages import list_step_messages
 from tests.support.waiting import eventually
@@ -47,7 +48,7 @@ async def draw_pay_list(
 ) -> tuple[str, list[Json]]:
     """Draw a pay list, and return its order with the case's lines. Other tests' benefits may be on it too."""
     await installation.wait_until_consistent(case.application)
-    number = (await installation.send_ok(await case.stage.get_client("executor"), f"{PAYMENTS}/pay-lists", {}))["id"]
+    number = (await send_confirmed(case.stage, f"{PAYMENTS}/pay-lists"))["id"]
     order = f"/api/commission/v1/orders/pay-lists/sozak-social/{number}"
     lines = (await treasury.get(order, limit=200))["items"]
     return order, [line for line in lines if line["application"] == case.application]
@@ -79,7 +80,9 @@ async def test_payment_returned_twice_is_on_the_next_pay_list_once_and_then_paid
     first, [line] = await draw_pay_list(installation, case, treasury)
     for _ in range(2):
         await report(treasury, first, line["line"], "returned", "2015-12-10", reference="TR-1", reason="AC04")
-    await executor.command(f"/api/commission/v1/entitlements/{case.application}/account", {"iban": IBAN}, method="PUT")
+    await send_confirmed(
+        case.stage, f"/api/commission/v1/entitlements/{case.application}/account", {"iban": IBAN}, method="PUT"
+    )
     second, [line] = await draw_pay_list(installation, case, treasury)
     assert (line["number"], line["iban"], line["sum"]) == (case.applicant.number, IBAN, "51532.00")
     await installation.wait_until_consistent(case.application)
@@ -122,7 +125,7 @@ async def test_line_with_a_replaced_account_is_named_to_everybody_until_it_is_re
 
     order, [line] = await draw_pay_list(installation, case, treasury)
     assert await read_warnings() == [False] * 3
-    await executor.command(account, {"iban": IBAN}, method="PUT")
+    await send_confirmed(case.stage, account, {"iban": IBAN}, method="PUT")
     assert await read_warnings() == [True] * 3
     assert f"{order}: lines skipped: {line['line']}." in await run_connector(installation, agency, tmp_path)
     await report(treasury, order, line["line"], "returned", "2015-12-10")
