@@ -33,7 +33,7 @@ async def decode_feed_cursor(store: EventStore, cursor: str) -> EventStorePositi
         return START_POSITION
     bounds = UUID(int=number & ~EVENT_POSITION_BIT_MASK), UUID(int=number | EVENT_POSITION_BIT_MASK)
     for row in await store.pool.fetch(SELECT_EVENTS_IN_ID_RANGE_SQL, *bounds):
-        if row.id.int ^ number in (_pack(row.global_position), row.position):  # Earlier releases packed no transaction.
+        if row.id.int ^ number == _pack(row.global_position):
             return row.global_position
     raise UnknownFeedCursor
 

@@ -132,22 +132,21 @@ async def test_small_pages_give_the_same_events_and_an_unknown_cursor_is_gone(in
         assert (refusal.value.status, refusal.value.problem["code"]) == (410, "unknown-feed-cursor")
 
 
-async def test_restore_ends_a_cursor_but_not_one_of_an_earlier_release(
-    intake: FeedInstallation, postgres: EmbeddedPostgres
-) -> None:
+async def test_restore_ends_every_cursor(intake: FeedInstallation, postgres: EmbeddedPostgres) -> None:
     await intake.receive(intake.recorded.cases[GRANT])
     store = intake.store
     (*_, last) = await store.read_events_after_position(START_POSITION)
-    cursors = [await encode_feed_cursor(store, last.global_position), str(UUID(int=last.id.int ^ last.position))]
-    assert [await decode_feed_cursor(store, cursor) for cursor in cursors] == [last.global_position] * 2
+    cursor = await encode_feed_cursor(store, last.global_position)
+    without_transaction = str(UUID(int=last.id.int ^ last.position))  # as release 1.2.0 wrote it
+    assert await decode_feed_cursor(store, cursor) == last.global_position
 
     async with open_session(ScratchDatabase(postgres, store.dsn.split("//")[1].split("@")[0]).owner_dsn) as owner:
         await owner.execute(RESET_TRANSACTION_IDS_SQL)
-    with pytest.raises(UnknownFeedCursor):
-        await decode_feed_cursor(store, cursors[0])
+    for ended in (cursor, without_transaction):
+        with pytest.raises(UnknownFeedCursor):
+            await decode_feed_cursor(store, ended)
     restored = await store.get_head_position()
-    for cursor in (await encode_feed_cursor(store, restored), cursors[1]):
-        assert await decode_feed_cursor(store, cursor) == restored
+    assert await decode_feed_cursor(store, await encode_feed_cursor(store, restored)) == restored
 
 
 async def test_sum_is_not_stored_plainly_and_goes_with_its_key(intake: FeedInstallation) -> None:
