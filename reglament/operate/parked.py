@@ -104,7 +104,7 @@ def discard_dead_letter(
     fact: EventIdArgument = None,
     as_json: JsonOutputOption = False,
 ) -> None:
-    """Discard a dead letter (a failed event or Kafka record) without processing it.
+    """Discard a dead letter (a failed event or Kafka record) without processing it. What a case needs is refused.
 
     For an event: `discard SERVICE READER SUBJECT FACT`. READER is the subscriber that failed, SUBJECT is the id of what
     the event is about, and FACT is the event's id. The event stays in the event store.

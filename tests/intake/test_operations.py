@@ -51,15 +51,30 @@ class TestDeadLetteredRecord:
         assert (await self._discard(counter, record)).status_code == 200
         assert (await self._discard(counter, record)).status_code == 404
 
+    async def test_event_that_a_case_lacks_cannot_be_discarded(self, counter: IntakeClient) -> None:
+        application = str(await counter.register_application())
+        envelope = (("ce_source", b"commission"), ("ce_subject", application.encode()), ("ce_sequence", b"1"))
+        record = await self._create_dead_letter(counter, INVALID_RECORD._replace(headers=envelope))
+        refused = await self._discard(counter, record)
+        assert (refused.status_code, refused.json()["code"]) == (409, "case-depends-on-dead-letter")
+        assert len((await counter.get("/records/parked", Role.AUDITOR)).json()) == 1
+
+    async def test_handler_cannot_skip_an_event_of_a_case(self, counter: IntakeClient) -> None:
+        path = f"{PREFIX}/parked/intake-reactions/{await counter.register_application()}/{uuid4()}"
+        refused = await counter.client.delete(
+            path, headers=counter.auth_headers(Role.OPERATOR) | {"Idempotency-Key": "skip"}
+        )
+        assert (refused.status_code, refused.json()["code"]) == (409, "case-depends-on-dead-letter")
+
     async def test_invalid_dead_letter_id_is_refused(self, counter: IntakeClient) -> None:
         for invalid_id in ("nothing", encode_cursor("cluster", "topic", 2**40, 0)):
             refused = await counter.get(f"/records/parked/{invalid_id}", Role.OPERATOR)
             assert (refused.status_code, refused.json()["code"]) == (400, "bad-cursor")
 
-    async def _create_dead_letter(self, counter: IntakeClient) -> str:
+    async def _create_dead_letter(self, counter: IntakeClient, record: KafkaRecord = INVALID_RECORD) -> str:
         async with counter.node.store.pool.acquire() as connection:
             await save_dead_letters(
-                connection, DeadLetterCipher(SECRET), [RejectedKafkaRecord(RECORD_POSITION, INVALID_RECORD, "not JSON")]
+                connection, DeadLetterCipher(SECRET), [RejectedKafkaRecord(RECORD_POSITION, record, "not JSON")]
             )
         return encode_cursor(*RECORD_POSITION)
 

@@ -228,6 +228,12 @@ problems:
     title: {kk: "Мұндай оқу үлгісі жоқ", ru: "Такой модели чтения нет", en: "There is no such read model"}
     detail: {kk: "Барлары: {known}.", ru: "Есть: {known}.", en: "Available: {known}."}
     fix: {kk: "Осылардың бірін атаңыз.", ru: "Назовите одну из них.", en: "Name one of them."}
+  case-depends-on-dead-letter:
+    title: {kk: "Бұл оқиға іске қажет, сондықтан одан бас тартуға болмайды", ru: "От этого события нельзя отказаться: оно нужно делу", en: "This event cannot be discarded, because a case needs it"}
+    fix:
+      kk: Қатенің себебін жойып, өңдеуді қайталаңыз.
+      ru: Устраните причину ошибки и повторите обработку.
+      en: Fix the cause of the error, and retry the event.
   still-unfit:
     title: {kk: Жазба журналға әлі енгізілмейді, ru: Запись по-прежнему нельзя внести в журнал, en: The record still can't be saved to the event store}
     detail: {kk: "Себебі: {reason}.", ru: "Причина: {reason}.", en: "The reason is: {reason}."}

@@ -28,6 +28,7 @@ from shared.web.operations.access import (
     OperatorCaller,
     OperatorOrAuditorCaller,
 )
+from shared.web.operations.case_dependencies import require_dispensable_record, require_event_outside_cases
 
 KafkaPartitionNumber = Annotated[int, Field(ge=0, lt=2**31)]
 KafkaOffset = Annotated[int, Field(ge=0, lt=2**63)]
@@ -151,8 +152,9 @@ async def _skip_held_back_event(
 ) -> OperatorActionResponse:
     """Make a subscription skip an event and continue with those queued behind it.
 
-    The event stays in the event store.
+    The event stays in the event store. An event of a case cannot be skipped.
     """
+    await require_event_outside_cases(get_service_node(request).store, subject)
     await get_service_node(request).retry_held_back_events(reader, subject, discard_event_id=fact)
     return OperatorActionResponse(id=str(fact))
 
@@ -216,7 +218,10 @@ async def _retry_record(request: Request, record: str, _: OperatorCaller) -> Ope
 
 
 async def _discard_record(request: Request, record: str, _: OperatorCaller) -> OperatorActionResponse:
-    await dead_letters.discard_dead_letter(get_service_node(request).store, _decode_record_location(record))
+    store, location = get_service_node(request).store, _decode_record_location(record)
+    parked = await dead_letters.load_dead_letter(store, location, _build_dead_letter_cipher(request))
+    await require_dispensable_record(store, parked)
+    await dead_letters.discard_dead_letter(store, location)
     return OperatorActionResponse(id=record)
 
 
