@@ -15,6 +15,7 @@ from services.intake.cases.mistake.available_commands import list_commands_that_
 from services.intake.cases.obligation.available_commands import list_obligation_commands
 from services.intake.cases.takeover.available_commands import list_takeover_commands
 from services.intake.disputes.complaint.available_commands import list_complaint_commands
+from services.intake.disputes.complaint.registering import have_decisions_arrived
 from services.intake.disputes.demand.available_commands import list_demand_commands
 from services.intake.disputes.hearing.available_commands import (
     build_announce_refusal_commands,
@@ -27,6 +28,7 @@ from shared.case.conversation import is_anybody_waiting_in_conversation
 from shared.case.eligibility import list_usable_ground_titles
 from shared.case.loading import load_case
 from shared.case.people.parties import is_caller_party_to_case
+from shared.identity.roles import Role
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.hearing import adapt_commands_to_hearing, has_prefilled_refusal_reasons
 from shared.web.available_commands.schemas import AvailableCommandResponse
@@ -67,6 +69,8 @@ async def list_application_commands(
     selection: SelectedCommands,
 ) -> list[AvailableCommandResponse]:
     work = await get_service_node(request).begin_unit_of_work()
+    may_complain = caller.has_role(Role.APPLICANT) or caller.has_role(Role.CHANCELLERY)
+    has_decisions = not may_complain or await have_decisions_arrived(work.store)
     # The dry runs load these aggregates.
     await work.prefetch_events(
         [str(application)], [Application.create_id(application), Conversation.create_id(application)]
@@ -82,7 +86,7 @@ async def list_application_commands(
         *await list_commands_to_decide_clerk_requests(work, case, caller),
         *list_available_commands(case, caller, language, grounds),
         *list_hearing_reply_commands(case, caller, work.now, language),
-        *list_complaint_commands(case, caller, work.now, language),
+        *list_complaint_commands(case, caller, work.now, language, has_decisions=has_decisions),
         *(list_conversation_commands(case, caller, work.now, language) if has_conversation else ()),
         *await list_commands_to_ask_agencies(work, case, caller, language),
         *await list_commands_that_undo_mistakes(work, case, caller, language),

@@ -1,6 +1,7 @@
 """Error codes that only earlier releases answered. They stay in the API descriptions, because clients name them."""
 
 RETIRED_CODES = {
+    "complaint-subject-not-confirmed": "A complaint was refused while events were late. It is now stored.",
     "contract-payment-was-repaid": "A repaid payment could not be returned or reversed. The repayment is now refunded.",
     "departure-cannot-be-confirmed": "A list or a contract could not depart. It now waits for a second official.",
     "given-back-already": "A benefit could not be resumed after a repayment. That money is now refunded.",

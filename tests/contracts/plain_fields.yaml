@@ -48,7 +48,7 @@ The agency that was given a person's data, and the case: >
 
 The number of a complaint, and the digests of its scans: >
   ComplaintDecided.scans ComplaintDecision.scans ComplaintFiling.number ComplaintFiling.scans
-  ComplaintRegistered.number ComplaintRegistered.scans
+  ComplaintRegistered.number ComplaintRegistered.scans ComplaintRequest.scans
 
 An error code of the mail server or the SMS gateway: >
   ConvocationNotDelivered.reason MessageDelivery.Failed.reason MessageDelivery.GivenUp.reason NewWorkNotDelivered.reason

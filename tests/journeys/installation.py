@@ -35,7 +35,6 @@ RETRYABLE_ERROR_CODES = {
     "not-open-yet",
     "not-told-yet",
     "not-found",
-    "complaint-subject-not-confirmed",
 }
 """The error codes that a service returns while the events it needs have not arrived yet."""
 SUBJECT_EVENTS_SQL = """select e.id, not exists(

@@ -149,7 +149,7 @@ class ActionSender:
         try:
             yield
         except Answered as refusal:
-            are_events_late = refusal.problem.get("code") in ("not-open-yet", "complaint-subject-not-confirmed")
+            are_events_late = refusal.problem.get("code") == "not-open-yet"
             if are_events_late or refusal.status not in HTTP_STATUSES_MEANING_USER_CHANGED_CASE:
                 raise
             log("filling-command-refused", code=refusal.problem.get("code"), cases=len(indexes))

@@ -1,5 +1,6 @@
 """Hearings, complaints, revocations, demands and the cases that follow a cancelled refusal."""
 
+from services.intake.cases.application import received_complaints
 from services.intake.disputes.complaint import api as complaint_api
 from services.intake.disputes.complaint import documents as complaint_documents
 from services.intake.disputes.complaint import domain as complaint_domain
@@ -29,7 +30,7 @@ AREA = Area(
         demand_handlers.router,
         demand_api.router,
     ),
-    event_classes=(complaint_domain.EVENT_CLASSES_BY_STORED_NAME,),
+    event_classes=(complaint_domain.EVENT_CLASSES_BY_STORED_NAME, received_complaints.EVENT_CLASSES_BY_STORED_NAME),
     publishers={complaint_domain.Complaint: complaint_event_to_integration_events},
     document_finders={
         **complaint_documents.VERIFIABLE_DOCUMENT_LOADERS,

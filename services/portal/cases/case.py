@@ -30,7 +30,7 @@ from services.portal.cases.examination import fetch_case_expertise
 from services.portal.cases.obligations import fetch_obligations
 from services.portal.cases.person import fetch_applicant_and_office
 from services.portal.cases.state import CaseState, fetch_case_commands, fetch_case_state
-from services.portal.disputes.complaint import fetch_complaints, find_obstacle_to_complaint
+from services.portal.disputes.complaint import fetch_complaints
 from services.portal.menus import Link
 from services.portal.payments.benefit_reviews import fetch_benefit_review
 from services.portal.payments.contracts import fetch_contract_money
@@ -223,7 +223,6 @@ async def _prepare_command_sections(
         "obligation_commands": by_section["obligation"],
         "review_commands": by_section["review"],
         "complaints": await fetch_complaints(visit, application, by_section["complaint"]),
-        "complaint_obstacle": find_obstacle_to_complaint(commands),
         "money": {"found": money, "commands": by_section["contract-money"]},
         "forms": await prepare_inline_forms(visit, by_section["conversation"]),
         "mistakes": [command for command in by_section["mistake"] if not command["blocked"]],

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from services.portal.api_client import none_if_forbidden_or_not_found
-from services.portal.api_types import ApplicationResponse, AvailableCommandResponse, CommandBlockedReason
+from services.portal.api_types import ApplicationResponse, AvailableCommandResponse, UnregisteredComplaintResponse
 from services.portal.visit import PortalRequestContext
 
 
@@ -15,6 +15,7 @@ class CaseComplaints(NamedTuple):
     """
 
     filed: list[Mapping[str, object]]
+    unregistered: list[UnregisteredComplaintResponse]
     filing: AvailableCommandResponse | None
     last_days: Mapping[str, str]
 
@@ -24,7 +25,7 @@ async def fetch_complaints(
 ) -> CaseComplaints:
     """`application` says whether there are any complaints to fetch."""
     summary, found = application["complaints"] if application else None, None
-    if application and summary and summary["registered"]:
+    if application and summary and (summary["registered"] or summary["unregistered"]):
         found = await none_if_forbidden_or_not_found(
             visit.api.read("/api/intake/v1/applications/{application}/complaints", application=application["id"])
         )
@@ -33,12 +34,7 @@ async def fetch_complaints(
             {**complaint, "commands": [command for command in commands if command["item"] == complaint["id"]]}
             for complaint in reversed(found["items"] if found else [])
         ],
+        unregistered=found["unregistered"] if found else [],
         filing=next((c for c in commands if c["name"] == "complain" and not c["blocked"]), None),
         last_days=summary["last_days"] if summary else {},
     )
-
-
-def find_obstacle_to_complaint(commands: Sequence[AvailableCommandResponse]) -> CommandBlockedReason | None:
-    """Return why the applicant or the clerk cannot file a complaint for the moment."""
-    reasons = (c["blocked"] for c in commands if c["name"] in ("complain", "register-complaint"))
-    return next((reason for reason in reasons if reason and not reason["barred"]), None)

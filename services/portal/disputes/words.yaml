@@ -227,6 +227,13 @@ complaint-open-payments: {kk: "Төлемдерді ашу", ru: "Открыть
 complaint-offer-decision: {kk: "Шешіммен келіспейсіз бе?", ru: "Не согласны с решением?", en: "Do you disagree with the decision?"}
 complaint-stop-ground: {kk: "Тоқтатудың негізі", ru: "Основание прекращения", en: "The ground for the stop"}
 complaint-offer-silence: {kk: "Жауап беру мерзімі өтіп кетті", ru: "Срок ответа истёк", en: "Our answer is overdue"}
+complaint-awaits-number: {kk: "Шағым қабылданды", ru: "Жалоба принята", en: "The complaint is received"}
+complaint-awaits-number-why:
+  kk: Іс мәліметтері кешігіп жатыр, сондықтан шағым нөмірі мен қолхатын кейінірек алады. Ол қабылданған уақытта берілген болып есептеледі, қайта берудің қажеті жоқ.
+  ru: Сведения по делу задерживаются, поэтому номер и расписка появятся позже. Жалоба считается поданной в момент приёма, подавать её снова не нужно.
+  en: The case's data is delayed, so its number and receipt will follow. It counts from when it was received, and need not be filed again.
+complaint-not-registered: {kk: "Шағым тіркелмеді", ru: "Жалоба не зарегистрирована", en: "The complaint was not registered"}
+complaint-received-at: {kk: "Қабылданған уақыты: {0}", ru: "Время приёма: {0}", en: "Received: {0}"}
 complaint-at-counter:
   kk: Шағымды мекеменің кеңсесіне әкелуге де болады. Шағым бергеннен жағдайыңыз нашарламайды.
   ru: Жалобу можно и принести в канцелярию учреждения. Из-за жалобы ваше положение не ухудшится.

@@ -6,7 +6,7 @@ commands:
       kk: Шағымды мекеме басшысы немесе жоғары тұрған орган қарайды. Шағым бергеннен жағдайыңыз нашарламайды.
       ru: Жалобу рассмотрит руководитель учреждения или вышестоящий орган. Из-за жалобы ваше положение не ухудшится.
       en: The head of the office or a higher body will consider it. Complaining cannot leave you worse off.
-    done: {kk: "Шағымыңыз тіркелді", ru: "Ваша жалоба принята", en: "Your complaint is received"}
+    done: {kk: "Шағымыңыз қабылданды", ru: "Ваша жалоба принята", en: "Your complaint is received"}
     fields:
       about: &about {title: {kk: "Шағым не туралы", ru: "На что жалоба", en: "What the complaint is about"}}
       reduction: &reduction {title: {kk: "Шағым азайту немесе талап туралы болса, қайсысы", ru: "Если на уменьшение или требование, то на какое", en: "If it is about a reduction or a demand, which one"}}
@@ -23,7 +23,7 @@ commands:
       kk: Шағым нөмір алады, мерзімдері қабылданған уақыттан есептеледі. Кешіккен шағым да қабылданады. Қолхатты басып беріңіз.
       ru: Жалоба получит номер, её сроки пойдут со времени приёма. Опоздавшую жалобу тоже принимают. Распечатайте расписку.
       en: The complaint gets a number, and its time limits run from when it was received. A late one is taken too. Print the receipt.
-    done: {kk: "Шағым тіркелді. Қолхатты басып беріңіз", ru: "Жалоба зарегистрирована. Распечатайте расписку", en: "The complaint is registered. Print the receipt"}
+    done: {kk: "Шағым қабылданды. Нөмір алған соң қолхатты басып беріңіз", ru: "Жалоба принята. Когда у неё есть номер, распечатайте расписку", en: "The complaint is received. Once it has a number, print the receipt"}
     fields:
       about: *about
       reduction: *reduction
@@ -168,12 +168,6 @@ problems:
       kk: "Шешімді немесе көмектің тоқтатылуын таңдаңыз."
       ru: "Выберите решение или прекращение помощи."
       en: "Choose the decision or the stop of the benefit."
-  complaint-subject-not-confirmed:
-    title: {kk: "Іс мәліметтері кешігіп жатқандықтан, шағымды әзірге тіркеу мүмкін емес", ru: "Жалобу пока нельзя зарегистрировать: сведения по делу задерживаются", en: "A complaint cannot be registered yet, because the case's data is delayed"}
-    fix:
-      kk: "Бір минуттан кейін қайталаңыз. Мекемеге қағаз түрінде тапсырылған шағым кейін қабылданған уақытымен тіркеледі."
-      ru: "Повторите через минуту. Жалобу, сданную в учреждение на бумаге, регистрируют позже с указанием времени получения."
-      en: "Try again in a minute. A complaint that is handed in on paper is registered later, with its time of receipt."
   empty-complaint:
     title: {kk: "Шағым бос", ru: "Жалоба пустая", en: "The complaint is empty"}
     fix:

@@ -6,13 +6,18 @@ from datetime import date
 import pytest
 
 from services.intake.agencies.feed.disputes import convert_dispute_event_for_agencies
+from services.intake.disputes.complaint.registering import register_waiting_complaints
 from shared.contracts.agency_events import ComplaintDecisionRetractedData
 from shared.contracts.commission import Giving, GrantStopped
 from shared.contracts.complaints import ComplaintDecisionRetracted
 from shared.contracts.intake import RepresentativeNamed
+from shared.documents.issuing import DocumentIssuer
+from shared.eds.command_signer import CommandSignatureRecorder
+from shared.eds.notary import SignatureVerifier
+from shared.eds.trust import EMPTY_TRUST_CONFIG
 from shared.identity.roles import Role
 from tests.documents.pdf_text import extract_pdf_text
-from tests.intake.intake_client import OTHER_IIN, PREFIX
+from tests.intake.intake_client import OTHER_IIN, PREFIX, SECRET
 from tests.intake.running_case import CITIZENS_PACKAGE, RunningCase, send_refused
 from tests.support.law_today import build_short_hardship, local_time
 
@@ -109,17 +114,29 @@ async def test_commands_are_told_to_retry_while_a_notice_has_overtaken_its_decis
         await case.receive_decision("2026-03-11 10:00", ground="not-resident")
     await case.receive_notice("2026-03-12 10:00", "determine-refused")
     retry, mistake = (409, "not-open-yet"), {"reason": "Қате тіркелген."}
-    assert await send_refused(case.applicant, f"{case.path}/complaints", {"text": "?", "about": "decision"}) == retry
     for command in ("cancellation", "annulment"):
         assert await send_refused(case.head, f"{case.path}/{command}", mistake) == retry
     assert await send_refused(case.clerk, f"{case.path}/corrections", {"name": "Әлия Серікова", **mistake}) == retry
     assert await send_refused(case.applicant, f"{case.path}/withdrawal", {}) == retry
+
+
+async def register_waiting(case):
+    issuer = DocumentIssuer(CommandSignatureRecorder(SignatureVerifier(EMPTY_TRUST_CONFIG), SECRET))
+    await register_waiting_complaints(case.counter.node, issuer)
+    return await case.applicant.get(f"{case.path}/complaints")
+
+
+async def test_complaint_is_not_one_of_silence_while_a_notice_has_overtaken_its_decision(undecided):
+    case = undecided
+    with case.hold_back_events():
+        await case.receive_decision("2026-03-11 10:00", ground="not-resident")
+    await case.receive_notice("2026-03-12 10:00", "determine-refused")
     case.move_clock("2026-03-16 09:00")  # Without the decision, the answer looks overdue.
-    assert await send_refused(case.applicant, f"{case.path}/complaints", {"text": "?"}) == retry
+    await complain(case)
+    assert (await register_waiting(case))["items"] == []
 
     await case.catch_up()
-    await complain(case)
-    assert (await read_latest_complaint(case))["about"] == "decision"
+    assert [one["about"] for one in (await register_waiting(case))["items"]] == ["decision"]
 
 
 async def delay_events(case, source, seconds):
@@ -128,26 +145,56 @@ async def delay_events(case, source, seconds):
 
 
 @pytest.mark.parametrize("source", ["commission", "notification"])
-async def test_complaint_is_not_filed_against_the_grant_while_its_stop_may_be_on_its_way(undecided, source):
-    case, path = undecided, f"{undecided.path}/complaints"
+async def test_complaint_of_the_last_day_is_in_time_though_a_service_is_down(case, source):
+    """Three months from 12 March end on 12 June, and the three working days to pass it on run from that Friday."""
+    case.move_clock("2026-06-12 17:00")
+    await delay_events(case, source, 31)
+    complaint = await complain(case, about="decision")
+    waiting = await register_waiting(case)
+    assert (waiting["items"], [one["text"] for one in waiting["unregistered"]]) == ([], ["Келіспеймін"])
+    assert await send_refused(case.head, f"{complaint}/satisfaction", REASONS) == (409, "not-open-yet")
+
+    case.move_clock("2026-06-15 10:00")
+    await delay_events(case, source, 0)
+    await register_waiting(case)
+    listed = await register_waiting(case)
+    [one] = listed["items"]
+    assert (one["late"], one["received_at"][:16], one["pass_on_by"][:10]) == (False, "2026-06-12T17:00", "2026-06-17")
+    assert (complaint.endswith(one["id"]), listed["unregistered"]) == (True, [])
+
+
+async def test_waiting_complaint_that_repeats_an_open_one_says_why_it_has_no_number(case):
+    await delay_events(case, "commission", 31)
+    for _ in range(2):
+        await complain(case, about="decision")
+    await delay_events(case, "commission", 0)
+    await register_waiting(case)
+    listed = await register_waiting(case)
+    assert len(listed["items"]) == 1
+    assert [one["refusal"] for one in listed["unregistered"]] == ["A complaint about this is registered already"]
+
+
+@pytest.mark.parametrize(
+    ("about", "subject"), [(None, "stop"), ("stop", "stop"), ("demand", "stop"), ("decision", "decision")]
+)
+async def test_complaint_can_contest_a_stop_that_is_still_on_its_way(undecided, about, subject):
+    case = undecided
     gives = Giving(what="living-alone", count="60", sum="259500.00", total="259500.00", first=date(2026, 3, 1))
     await case.receive_decision("2026-03-11 10:00", gives=gives)
     await case.receive_notice("2026-03-12 10:00", "determine-granted")
     stop = GrantStopped(happened_at=local_time("2026-03-20 10:00"), ground="moved", since=gives.first, owed="0.00")
     with case.hold_back_events():
         await case.receive("commission", stop)
-    await delay_events(case, source, 31)
+    await delay_events(case, "commission", 31)
+    case.move_clock("2026-03-23 10:00")
 
-    for about in (None, "decision", "stop"):
-        refused = await send_refused(case.applicant, path, {"text": "?", "about": about})
-        assert refused == (409, "complaint-subject-not-confirmed")
     [offer] = [one for one in await case.applicant.get(f"{case.path}/commands") if one["name"] == "complain"]
-    assert offer["blocked"]["temporary"]
+    assert "stop" in [choice["const"] for choice in offer["form"]["properties"]["about"]["oneOf"]]
+    await complain(case, about=about)
 
     await case.catch_up()
-    await delay_events(case, source, 0)
-    await complain(case, about="stop")
-    assert [one["about"] for one in (await case.applicant.get(path))["items"]] == ["stop"]
+    await delay_events(case, "commission", 0)
+    assert [one["about"] for one in (await register_waiting(case))["items"]] == [subject]
 
 
 async def test_silence_is_complained_of_only_after_the_term_and_starts_no_successor(undecided):

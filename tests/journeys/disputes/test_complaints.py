@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from reglament.demo.step_requests import confirm_waiting_requests
-from services.intake.disputes.complaint import handlers
+from services.intake.disputes.complaint import registering
 from tests.journeys.disputes.short_cases import (
     play_monthly_grant,
     play_refusal,
@@ -16,6 +16,7 @@ from tests.journeys.installation import Installation
 from tests.journeys.plain_pages import open_page
 from tests.journeys.transports import ALSO_OVER_KAFKA_IF_EXHAUSTIVE
 from tests.support.messages import list_step_messages
+from tests.support.waiting import eventually
 
 REASONS = {"reasons": "Ауданда тұратыны расталды."}
 
@@ -49,22 +50,28 @@ async def test_complaint_keeps_its_deadlines_and_ends_in_a_successor(installatio
     assert await case.list_offers(case.applicant) == set()
 
 
-async def test_page_says_why_it_offers_no_complaint_while_events_are_late(
+async def test_page_shows_a_complaint_as_received_until_late_events_have_arrived(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     case = await play_refusal(installation)
     await installation.wait_until_consistent(case.driver.application)
     path = f"/cases/{case.driver.application}"
 
-    async def count_links_and_reasons(reader, tab):
-        page = (await open_page(installation, reader, path + tab)).response.text
-        links = page.count(f'{path}/complain"') + page.count(f'{path}/register-complaint"')
-        return links, page.count("A complaint cannot be registered yet")
+    async def read_pages():
+        return [(await open_page(installation, reader, path)).response.text for reader in (case.applicant, case.clerk)]
 
-    pages = ((case.applicant, ""), (case.clerk, ""), (case.clerk, "?part=commands"))
-    assert [await count_links_and_reasons(*page) for page in pages] == [(1, 0)] * 3
-    monkeypatch.setattr(handlers, "LEAST_TIME_TO_WRITE_COMPLAINT", timedelta(0))
-    assert [await count_links_and_reasons(*page) for page in pages] == [(0, 1)] * 3
+    with monkeypatch.context() as outage:
+        outage.setattr(registering, "MAX_EVENT_DELAY", timedelta(0))
+        assert f'{path}/complain"' in (await read_pages())[0]
+        await case.applicant.command(f"{case.path}/complaints", {"about": "decision", "text": "Келіспеймін"})
+        assert all(
+            "its number and receipt will follow" in page and "Келіспеймін" in page for page in await read_pages()
+        )
+
+    async def is_registered():
+        return all('data-complaint="open"' in page and "will follow" not in page for page in await read_pages())
+
+    await eventually(is_registered)
 
 
 async def test_debt_is_not_asked_for_during_a_complaint_and_goes_with_the_stop(installation: Installation) -> None:

@@ -5,6 +5,7 @@ from datetime import date
 from pydantic import BaseModel, Field
 
 from services.intake.cases.application.old_notices import load_old_notices
+from services.intake.cases.application.received_complaints import load_received_complaints
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_complaints
 from shared.case.disputes.grievances import list_contestable_decisions
@@ -14,6 +15,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 class ComplaintsSummaryResponse(BaseModel):
     registered: int = Field(description="The number of complaints. `GET …/complaints` lists them")
+    unregistered: int = Field(description="The number of complaints that were received, but have no number")
     last_days: dict[ComplaintSubject, date] = Field(
         description="The last day to complain about the decision, a stop and the latest reduction, if known"
     )
@@ -24,4 +26,7 @@ async def load_complaints_summary(work: UnitOfWork, case: Case) -> ComplaintsSum
     acts = list_contestable_decisions(case, await load_old_notices(work, case))
     registered = len(list_complaints(case))
     last_days = {act.about: case.calendar.to_local_date(act.complain_by) for act in reversed(acts) if act.complain_by}
-    return ComplaintsSummaryResponse(registered=registered, last_days=last_days) if registered or last_days else None
+    unregistered = sum(not one.is_registered for one in await load_received_complaints(work, case.application))
+    if not (registered or unregistered or last_days):
+        return None
+    return ComplaintsSummaryResponse(registered=registered, unregistered=unregistered, last_days=last_days)

@@ -7,6 +7,7 @@ from fastapi import APIRouter, Depends, Request, Response
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.queries_api import load_case_without_access_check
+from services.intake.cases.application.received_complaints import load_received_complaints
 from services.intake.disputes.complaint import documents
 from services.intake.disputes.complaint.schemas import ComplaintsResponse, build_complaints_response
 from shared.case.case import Case
@@ -22,7 +23,7 @@ from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import log_data_access
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf_with_verification_code
+from shared.web.documents import PDF_ROUTE_OPTIONS, issues_specimens, serve_pdf_with_verification_code
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
@@ -37,9 +38,10 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications/{{application}}/com
 async def list_case_complaints(
     request: Request, application: UUID, caller: CallerAllowedToReadComplaints, language: RequestLanguage
 ) -> ComplaintsResponse:
-    return build_complaints_response(
-        await _load_case_if_caller_may_read_complaints(request, application, caller), language
-    )
+    # In this order, a complaint that is registered in between is listed twice rather than not at all.
+    received = await load_received_complaints(await get_service_node(request).begin_unit_of_work(), application)
+    case = await _load_case_if_caller_may_read_complaints(request, application, caller)
+    return build_complaints_response(case, received, language)
 
 
 @router.get("/{complaint}/receipt/paper", summary="The complaint's receipt to print", **PDF_ROUTE_OPTIONS)
@@ -48,7 +50,7 @@ async def download_complaint_receipt(
 ) -> Response:
     case = await _load_case_if_caller_may_read_complaints(request, application, caller)
     work = await get_service_node(request).begin_unit_of_work()
-    receipt = await documents.load_complaint_receipt(work, case, complaint, is_demo_installation(request))
+    receipt = await documents.load_complaint_receipt(work, case, complaint, issues_specimens(request))
     return await serve_pdf_with_verification_code(request, receipt.document, receipt.location)
 
 
@@ -61,7 +63,7 @@ async def download_complaint_answer(
     """Return the notice of one decision on the complaint as a PDF. `ordinal` numbers the complaint's decisions from 1."""
     case = await _load_case_if_caller_may_read_complaints(request, application, caller)
     work = await get_service_node(request).begin_unit_of_work()
-    answer = await documents.load_decision_notice(work, case, complaint, ordinal, is_demo_installation(request))
+    answer = await documents.load_decision_notice(work, case, complaint, ordinal, issues_specimens(request))
     return await serve_pdf_with_verification_code(request, answer.document, answer.location)
 
 

@@ -12,7 +12,7 @@ from shared.case.disputes.complaints import CaseComplaint, describe_complaint_su
 from shared.case.money.demands import list_standing_demands
 from shared.case.money.reductions import list_standing_reductions
 from shared.case.people.representation import can_act_for_applicant
-from shared.contracts.complaints import ComplaintOutcome
+from shared.contracts.complaints import ComplaintOutcome, ComplaintSubject
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.procedure.general_law import find_complaint_time_limits
@@ -23,12 +23,13 @@ from shared.web.available_commands.offer import CandidateCommand
 
 
 def list_complaint_commands(
-    case: Case, caller: Caller, now: datetime, language: Language
+    case: Case, caller: Caller, now: datetime, language: Language, *, has_decisions: bool
 ) -> Iterator[CandidateCommand]:
+    """`has_decisions` is false while other services' events are late."""
     is_applicant, provider = can_act_for_applicant(case, caller, now), case.registered.provider
     is_clerk, is_head = (caller.has_role(role, provider=provider) for role in (Role.CHANCELLERY, Role.HEAD))
     if (is_applicant or is_clerk) and find_complaint_time_limits(case.calendar.to_local_date(now)):
-        yield from _iter_file_complaint_command(case, now, language, is_applicant)
+        yield from _iter_file_complaint_command(case, now, language, is_applicant, has_decisions)
     for complaint in list_complaints(case):
         path = {"application": case.application, "complaint": complaint.id}
         commands = []
@@ -49,11 +50,17 @@ def list_complaint_commands(
 
 
 def _iter_file_complaint_command(
-    case: Case, now: datetime, language: Language, is_online: bool
+    case: Case, now: datetime, language: Language, is_online: bool, has_decisions: bool
 ) -> Iterator[CandidateCommand]:
-    """Yield the command to complain. Its form asks what the complaint is about only if there is a choice."""
+    """Yield the command to complain. Its form asks what the complaint is about only if there is a choice.
+
+    While a decision may be on its way, any subject is possible.
+    """
     grievances = list_subjects_allowed_for_new_complaint(case, now, is_online=is_online)
-    titles: dict[str, str] = {g.about: _get_complaint_form_label(f"about-{g.about}", language) for g in grievances}
+    subjects: list[str] = [grievance.about for grievance in grievances]
+    if not has_decisions or case.progress.missing_dependencies:
+        subjects += get_args(ComplaintSubject)
+    titles = {about: _get_complaint_form_label(f"about-{about}", language) for about in subjects}
     if not titles:
         return
     only = next(iter(titles)) if len(titles) == 1 else None
@@ -71,7 +78,7 @@ def _iter_file_complaint_command(
         CandidateCommand("complain", handlers.file_complaint, path)
         if is_online
         else CandidateCommand("register-complaint", handlers.file_complaint, path),
-        preset_fields=presets | first_reduction if len(reductions) == 1 else presets,
+        preset_fields=presets | first_reduction if len(reductions) == 1 and has_decisions else presets,
         present_values=first_reduction,
         omitted_fields=() if reductions else ("reduction",),
         choices={"about": titles, "reduction": reductions},

@@ -37,7 +37,7 @@ from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names, get_participant_title
 from shared.refusal import NotFound
-from shared.web.documents import is_demo_installation
+from shared.web.documents import issues_specimens
 from shared.web.documents_by_code import DocumentFinder, load_case_and_log_anonymous_access
 
 
@@ -133,16 +133,14 @@ async def _load_complaint_receipt_to_verify(
     request: Request, work: UnitOfWork, _: int | None, application: str, complaint: str
 ) -> PdfDocument:
     case = await load_case_and_log_anonymous_access(request, work, application)
-    return (await load_complaint_receipt(work, case, UUID(complaint), is_demo_installation(request))).document
+    return (await load_complaint_receipt(work, case, UUID(complaint), issues_specimens(request))).document
 
 
 async def _load_decision_notice_to_verify(
     request: Request, work: UnitOfWork, _: int | None, application: str, complaint: str, ordinal: str
 ) -> PdfDocument:
     case = await load_case_and_log_anonymous_access(request, work, application)
-    return (
-        await load_decision_notice(work, case, UUID(complaint), int(ordinal), is_demo_installation(request))
-    ).document
+    return (await load_decision_notice(work, case, UUID(complaint), int(ordinal), issues_specimens(request))).document
 
 
 VERIFIABLE_DOCUMENT_LOADERS: dict[str, DocumentFinder] = {

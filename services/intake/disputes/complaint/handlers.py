@@ -1,44 +1,46 @@
 """Command handlers for complaints."""
 
 from collections.abc import Sequence
-from datetime import datetime, timedelta
+from datetime import datetime
 from uuid import UUID, uuid5
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.handlers import authorize_applicant_request
-from services.intake.cases.application.old_notices import load_old_notices
+from services.intake.cases.application.received_complaints import (
+    ComplaintRequest,
+    ReceivedComplaint,
+    load_received_complaints,
+)
 from services.intake.cases.application.schemas import get_corrected_registration_fields
 from services.intake.disputes.complaint import commands, documents, refusals
 from services.intake.disputes.complaint.domain import (
     Complaint,
     ComplaintDecision,
-    ComplaintFiling,
-    calculate_complaint_deadlines,
 )
-from services.intake.disputes.complaint.subjects import choose_complaint_subject, require_retractable_decision
+from services.intake.disputes.complaint.registering import (
+    get_complaint_law_in_force,
+    have_decisions_arrived,
+    register_complaint,
+    require_case_accepts_complaints,
+)
+from services.intake.disputes.complaint.subjects import MAX_ONLINE_COMPLAINTS_PER_CASE, require_retractable_decision
 from services.intake.disputes.successor.handlers import cancel_decision, cancel_decision_if_complaint_succeeded
-from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_complaints
-from shared.case.loading import load_case, require_no_gaps
+from shared.case.loading import load_case
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
 from shared.documents.published import load_act_document_settings
 from shared.documents.requisites import APPEAL_AUTHORITY_PARTY_CODE, find_party_official_details
 from shared.identity.roles import Role
-from shared.kernel.checks.delays import have_events_arrived
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.documents import find_document_metadata_by_digest
-from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.web.case_version import require_expected_case_version
 from shared.web.command_execution import build_event_actor
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
-
-SERVICES_THAT_ADD_GRIEVANCES = ("commission", "notification")
-LEAST_TIME_TO_WRITE_COMPLAINT = timedelta(seconds=30)
-"""A complaint is taken not to be about a decision that is younger than this, so intake may lag by that much."""
 
 router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications/{{application}}/complaints", tags=["complaints"])
 
@@ -49,52 +51,42 @@ router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications/{{application}}
     roles=[Role.APPLICANT, Role.CHANCELLERY],
     status_code=201,
     description="Register a complaint, even after the time to complain has passed. The response's `id` is the "
-    "complaint's id.",
+    "complaint's id.\n\nWhile other services' events are late, the complaint is stored with its time of receipt. It is "
+    "listed as `unregistered` until they have arrived.",
 )
 async def file_complaint(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.FileComplaint, issuer: DocumentIssuer
 ) -> str:
-    """Register a complaint and return its id.
+    """Register or store a complaint, and return its id.
 
     The id is derived from the number of complaints in the case, so two concurrent filings cause a version conflict.
     """
-    # Ask before loading, or the case could lack the events that have arrived in between.
-    is_current = await have_events_arrived(work.store, SERVICES_THAT_ADD_GRIEVANCES, LEAST_TIME_TO_WRITE_COMPLAINT)
+    is_current = await have_decisions_arrived(work.store)
     case = await _load_case_at_expected_version(work, acting, application)
     channel, received_at = authorize_applicant_request(work, acting.caller, case, command.at)
-    _require_case_accepts_complaints(case)
-    if command.about is None:  # A complaint of a decision that is on its way must not be filed as one of silence.
-        require_no_gaps(case)
+    require_case_accepts_complaints(case)
     case.require_time_not_in_future(received_at, work.now)
-    rule = _get_complaint_law_in_force(case, received_at)
-    if not is_current:  # `about` is no safeguard, because a form presets it from what intake knows.
-        raise refusals.ComplaintSubjectNotConfirmed
-    grievance = choose_complaint_subject(
-        case,
-        command.about,
-        received_at,
-        is_online=channel == "cabinet",
-        reduction=command.reduction,
-        old_notices=await load_old_notices(work, case),
-    )
+    get_complaint_law_in_force(case, received_at)
     if not (command.text or command.scans):
         raise refusals.EmptyComplaint
-    ordinal = len(list_complaints(case)) + 1
-    filing = ComplaintFiling(
-        number=f"{case.registered.number}-C{ordinal}",
+    request = ComplaintRequest(
+        about=command.about,
+        reduction=command.reduction,
         text=_wrap_as_personal_data(case, command.text),
         scans=await _require_uploaded_scans(work, case, command.scans),
         handed_in_through=channel,
         received_at=received_at,
-        about=grievance.about,
-        contested=grievance.contested,
-        complain_by=grievance.complain_by,
     )
-    complaint = uuid5(application, f"complaint-{ordinal}")
-    deadlines = calculate_complaint_deadlines(received_at, rule, case.calendar)
-    work.save_aggregate(Complaint(application, complaint, filing, deadlines, work.now))
-    await issuer.store_document(work, *await documents.load_complaint_receipt(work, case, complaint, issuer.specimens))
-    return str(complaint)
+    if is_current and not case.progress.missing_dependencies:
+        complaint = uuid5(application, f"complaint-{len(list_complaints(case)) + 1}")
+        await register_complaint(work, case, complaint, request, issuer)
+        return str(complaint)
+    earlier = await load_received_complaints(work, application)
+    if channel == "cabinet" and len(earlier) >= MAX_ONLINE_COMPLAINTS_PER_CASE:
+        raise refusals.ComplainAtCounter
+    received = ReceivedComplaint(application, len(earlier) + 1, request)
+    work.save_aggregate(received)
+    return str(received.complaint)
 
 
 @router.command(
@@ -119,7 +111,7 @@ async def extend_complaint(
     case, aggregate = await _load_complaint_as_official(work, acting, application, complaint, Role.CHANCELLERY)
     reason, rule = (
         Personal(person=case.person, text=command.reason),
-        _get_complaint_law_in_force(case, aggregate.received_at),
+        get_complaint_law_in_force(case, aggregate.received_at),
     )
     aggregate.extend(reason, command.until, rule, command.resolve_action_time(work), case.calendar)
     work.save_aggregate(aggregate)
@@ -262,6 +254,9 @@ async def _load_complaint_as_official(
 
 async def _load_complaint(work: UnitOfWork, case: Case, complaint: UUID) -> Complaint:
     if (aggregate := await work.find_aggregate(Complaint, Complaint.create_id(case.application, complaint))) is None:
+        received = await load_received_complaints(work, case.application)
+        if any(one.complaint == complaint and one.is_waiting for one in received):
+            raise EventDependencyMissing(case.subject)
         raise refusals.UnknownComplaint
     if case.is_erased:
         raise refusals.ComplaintInErasedCase
@@ -277,18 +272,6 @@ async def _find_appeal_authority_name(work: UnitOfWork, case: Case) -> str | Non
     name = find_party_official_details(case.edition, APPEAL_AUTHORITY_PARTY_CODE, requisites).to
     language = get_corrected_registration_fields(case)["applicant.language"] or "kk"
     return str(getattr(name, language)) if name else None
-
-
-def _require_case_accepts_complaints(case: Case) -> None:
-    if case.is_erased:
-        raise refusals.ComplaintInErasedCase
-    require_no_annulment_request(case)
-
-
-def _get_complaint_law_in_force(case: Case, received_at: datetime) -> ComplaintRule:
-    if (rule := find_complaint_time_limits(case.calendar.to_local_date(received_at))) is None:
-        raise refusals.ComplaintLawUnknown
-    return rule
 
 
 async def _require_uploaded_scans(work: UnitOfWork, case: Case, scans: Sequence[str]) -> tuple[str, ...]:

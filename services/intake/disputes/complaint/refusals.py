@@ -29,13 +29,6 @@ class ComplaintSubjectRequired(Refused):
     field = "/about"
 
 
-class ComplaintSubjectNotConfirmed(Refused):
-    """Other services' events are late, so the complaint may be about a decision that intake does not know yet. Retry."""
-
-    default_retry_after = 5
-    is_temporary = True
-
-
 class EmptyComplaint(Refused):
     """A complaint needs a text or a scan."""
 

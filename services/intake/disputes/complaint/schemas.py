@@ -1,5 +1,6 @@
 """Response schemas for the complaints in a case."""
 
+from collections.abc import Sequence
 from datetime import date
 from typing import Literal
 from uuid import UUID
@@ -7,6 +8,7 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.cases.application.complaint_links import build_complaint_answer_url, build_complaint_receipt_url
+from services.intake.cases.application.received_complaints import ReceivedComplaint
 from services.intake.cases.application.schemas import PersonalText, render_deadline_explanation
 from shared.case.case import Case, encode_deadline_reasons
 from shared.case.disputes.complaints import (
@@ -19,6 +21,7 @@ from shared.case.disputes.complaints import (
 )
 from shared.contracts.complaints import ComplaintDecided, ComplaintDecider, ComplaintOutcome, ComplaintSubject
 from shared.texts.languages import Language
+from shared.texts.texts import load_problem_texts
 
 
 class ComplaintDecisionResponse(BaseModel):
@@ -59,12 +62,39 @@ class ComplaintResponse(BaseModel):
     receipt: str | None = Field(description="The URL of the receipt; null after an erasure")
 
 
+class UnregisteredComplaintResponse(BaseModel):
+    """A complaint that was received while other services' events were late. It keeps its id when it is registered."""
+
+    id: UUID
+    text: str | None
+    received_at: str
+    refusal: str | None = Field(description="Why it could not be registered. Null while it waits")
+
+
 class ComplaintsResponse(BaseModel):
     items: list[ComplaintResponse] = Field(description="Oldest first")
+    unregistered: list[UnregisteredComplaintResponse] = Field(description="Oldest first")
 
 
-def build_complaints_response(case: Case, language: Language) -> ComplaintsResponse:
-    return ComplaintsResponse(items=[_build_complaint_response(case, c, language) for c in list_complaints(case)])
+def build_complaints_response(
+    case: Case, received: Sequence[ReceivedComplaint], language: Language
+) -> ComplaintsResponse:
+    return ComplaintsResponse(
+        items=[_build_complaint_response(case, c, language) for c in list_complaints(case)],
+        unregistered=[_build_unregistered_response(case, one, language) for one in received if not one.is_registered],
+    )
+
+
+def _build_unregistered_response(
+    case: Case, received: ReceivedComplaint, language: Language
+) -> UnregisteredComplaintResponse:
+    request = received.request
+    return UnregisteredComplaintResponse(
+        id=received.complaint,
+        text=request.text.text if request.text else None,
+        received_at=case.format_local_time(request.received_at),
+        refusal=received.refusal and load_problem_texts()[received.refusal].title.render(language, {}),
+    )
 
 
 def _build_complaint_response(case: Case, complaint: CaseComplaint, language: Language) -> ComplaintResponse:

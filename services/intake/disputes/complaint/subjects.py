@@ -7,6 +7,7 @@ from collections.abc import Collection
 from datetime import datetime
 from uuid import UUID
 
+from services.intake.cases.application.received_complaints import ComplaintRequest
 from services.intake.disputes.complaint import refusals
 from shared.case.case import Case
 from shared.case.deadlines.limits import OVERALL_TIME_LIMIT_CODE, list_time_limits
@@ -77,6 +78,22 @@ def choose_complaint_subject(
     if obstacle := _find_reason_to_refuse_complaint(case, matching[0], is_online):
         raise obstacle
     return matching[0]
+
+
+def find_likeliest_subject(case: Case, request: ComplaintRequest) -> tuple[ComplaintSubject | None, UUID | None]:
+    """Return `about` and `reduction` for a complaint that has waited, whose author can no longer be asked.
+
+    If it names no decision that existed, it is about the newest one, so that a wrong choice does not cost the right to
+    complain. A complaint of silence stays one, because its author knew of no decision.
+    """
+    grievances = list_contestable_decisions_or_delay(case, request.received_at)
+    decisions = {one.contested: one.about for one in grievances if one.contested}
+    if request.reduction in decisions and request.about in (None, decisions[request.reduction]):
+        return request.about, request.reduction
+    if not decisions or request.about == "silence" or request.about in decisions.values():
+        return request.about, None
+    newest = max(decisions, key=lambda contested: case.events[contested].at)
+    return decisions[newest], newest
 
 
 def require_retractable_decision(case: Case, complaint_id: UUID) -> None:
