@@ -32,8 +32,8 @@ run: install ## start Reglament on 127.0.0.1:8000, run one demo case and keep se
 demo: install ## run one demo case in a temporary installation, then exit
 	@$(BIN)/reglament demo
 
-stack: install ## run the services as separate processes over Kafka (ARGS="--brokers 3 --workers 2"; DEMO=0 turns demo mode off)
-	@$(BIN)/reglament stack $(ARGS)
+stack: install ## run the services as separate processes over Kafka (ARGS="--brokers 3 --workers 2"; a demo unless DEMO=0)
+	@DEMO=$(or $(DEMO),1) $(BIN)/reglament stack $(ARGS)
 
 docs: $(VENV)/.installed-test ## build the manual as build/manual/index.html, and check its links
 	@$(BIN)/mkdocs build

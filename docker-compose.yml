@@ -1,6 +1,6 @@
 # Runs Reglament as separate processes: `.venv/bin/reglament secrets`, then `docker compose up`, then http://127.0.0.1:8000.
 # `make stack` reads this file and starts the same processes, with the same commands and variables, without Docker.
-# The default is a demonstration. Set DEMO=0 (for `secrets` too) for a real installation.
+# A new installation is real. For a demo, run `DEMO=1 .venv/bin/reglament secrets` instead.
 # The databases keep the kind of their first start, and no process starts on them as the other kind.
 # `docker compose --profile monitoring up` adds Grafana on http://127.0.0.1:3000, with Prometheus and the trace store Tempo.
 # `docker compose run --rm maintenance backup …` takes a backup; see docs/operations/backup.md.
@@ -58,7 +58,11 @@ x-surroundings: &surroundings
   SSL_CERT_FILE:
   OTEL_EXPORTER_OTLP_CERTIFICATE:
   SECRETS: ${SECRETS:-/run/secrets}
-  DEMO: ${DEMO:-1}
+  DEMO: ${DEMO:-}
+  # Traffic to these hosts stays on this machine, so it needs no TLS. The last one is the host itself.
+  CONTAINER_HOSTS: "${CONTAINER_HOSTS-postgres,kafka,front,portal-api,intake-api,expertise-api,commission-api,\
+    notification-api,scoring-api,${SUBNET_PREFIX:-172.16.87}.1}"
+  HOST: ${HOST:-127.0.0.1}
   ADDRESS: ${ADDRESS:-}
   REGLAMENT_REGULATIONS: ${REGLAMENT_REGULATIONS:-}
   REGLAMENT_CALENDAR: ${REGLAMENT_CALENDAR:-}
@@ -96,7 +100,6 @@ x-mail: &mail
   SMTP_PORT: ${SMTP_PORT:-25}
   SMTP_SENDER: ${SMTP_SENDER:-reglament@localhost}
   SMTP_TLS: ${SMTP_TLS:-0}
-  SMTP_STARTTLS: ${SMTP_STARTTLS:-0}
   SMTP_USER: ${SMTP_USER:-}
   SMTP_CA: ${SMTP_CA:-}
   SMS_URL: ${SMS_URL:-}

@@ -19,15 +19,19 @@ from deploy.kafka.agency_listener import load_agency_listener
 from deploy.postgres import requirements as postgres
 from deploy.requirements import ServerRequirement, check_open_file_limit
 from reglament.amounts_check import check_benefit_amounts
+from reglament.foreground import read_host
+from reglament.messaging_check import check_mail_server, check_sms_gateway
 from reglament.operator_files import find_unused_reference_amounts, validate_operator_files
 from reglament.settings import Settings
-from reglament.sms_check import check_sms_gateway
 from reglament.stack.kafka_variables import find_stack_kafka_variables
+from reglament.storage.home import is_demo_home
 from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.postgres import open_postgres
 from reglament.storage.postgres_tools import check_backup_programs
+from reglament.storage.restoration import check_restoration
 from reglament.storage.stores import DATABASES
-from shared.address import get_public_base_url
+from reglament.work_check import check_backup_encryption, check_second_officials
+from shared.address import get_public_base_url, require_https_if_public
 from shared.contracts.feed_topics import FEED_WRITER
 from shared.contracts.topics import SERVICES
 from shared.environment import ConfigurationError
@@ -48,8 +52,9 @@ async def check_requirements(home: Path) -> list[ServerRequirement]:
     environment = {"SECRETS": str(home / "secrets"), **os.environ, **stack_variables}
     requirements = [
         check_open_file_limit(),
-        _check_public_address(),
+        _check_public_address(home),
         *_check_operator_files(find_agencies_file(environment)),
+        *await check_mail_server(environment),
         *await check_sms_gateway(home, environment),
     ]
     requirements += _check_agency_listener(environment, int(stack_variables.get("KAFKA_REPLICATION", 0)) or None)
@@ -59,6 +64,9 @@ async def check_requirements(home: Path) -> list[ServerRequirement]:
                 requirements += await postgres.check_postgres_requirements(cluster, DATABASES)
                 requirements += await check_backup_programs(cluster)
                 requirements += await check_benefit_amounts(cluster)
+                requirements += await check_restoration(cluster)
+                requirements += await check_backup_encryption(cluster)
+                requirements += await check_second_officials(cluster)
         except InstallationHomeUnusable as unusable:
             requirements.append(ServerRequirement("PostgreSQL", "installation", False, str(unusable)))
     if environment.get("KAFKA_BOOTSTRAP"):
@@ -102,10 +110,12 @@ def _check_agency_listener(environment: Mapping[str, str], brokers: int | None) 
     ]
 
 
-def _check_public_address() -> ServerRequirement:
-    """Check the ADDRESS variable. It is optional, but without it documents and e-mails cannot link to the portal."""
+def _check_public_address(home: Path) -> ServerRequirement:
+    """Check the ADDRESS variable. Without it, documents and e-mails cannot link to the portal, and HOST must be local."""
     unnamed = "not set, so documents and e-mails have no link; set it as ADDRESS=https://grants.example.kz"
     try:
+        if not is_demo_home(home):
+            require_https_if_public(read_host())
         return ServerRequirement("This installation", "address", True, get_public_base_url() or unnamed, to_start=False)
     except ConfigurationError as unset:
         return ServerRequirement("This installation", "address", False, str(unset))
@@ -120,20 +130,25 @@ def _check_operator_files(agencies_file: Path) -> list[ServerRequirement]:
         return [ServerRequirement("This installation", "files", False, str(fault)) for fault in invalid.errors]
     warnings = [("figures", str(figure)) for figure in unused_figures]
     warnings += [
-        (
-            f"topic {topic}",
-            f"its sensitive fields are not encrypted, because the agencies file grants it to {', '.join(agencies)};"
-            " to encrypt new events, move the agency to its feed (docs/operations/kafka.md), or remove the grant and"
-            " restart",
-        )
-        for topic, agencies in sorted(find_agencies_by_sensitive_topic(agencies_file).items())
-    ]
-    warnings += [
         (f"Kafka password of {agency}", f"it is easy to guess; use {MIN_ADVISED_PASSWORD_LENGTH} or more characters")
         for agency, password in passwords.items()
         if len(password) < MIN_ADVISED_PASSWORD_LENGTH
     ]
-    return [
+    return _check_sensitive_topics(agencies_file) + [
         ServerRequirement("This installation", name, True, says, to_start=False, warning=True)
         for name, says in warnings
+    ]
+
+
+def _check_sensitive_topics(agencies_file: Path) -> list[ServerRequirement]:
+    return [
+        ServerRequirement(
+            "This installation",
+            f"topic {topic}",
+            False,
+            f"the agencies file grants it to {', '.join(agencies)}, but its sums and categories are encrypted; move the"
+            " agency to its feed (docs/operations/kafka.md), and remove the topic from the file",
+            to_start=False,
+        )
+        for topic, agencies in sorted(find_agencies_by_sensitive_topic(agencies_file).items())
     ]

@@ -9,7 +9,6 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey,
 from fastapi import FastAPI
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from deploy.kafka.agencies import find_event_types_published_unencrypted
 from reglament.operator_files import validate_operator_files
 from shared.address import is_public_address_https
 from shared.calendar.clock import Clock
@@ -64,7 +63,6 @@ def build_service_node(service: str, store: EventStore, vault: KeyVault, clock: 
     """Build a service's node for this installation, whose `secret` seals documents. Raises InvalidRegulation."""
     validate_operator_files()
     node: ServiceNode = import_service(service).build(store, vault, clock)
-    node.unencrypted_events = find_event_types_published_unencrypted()
     node.document_secret = secret
     if service == "intake" and (demo := load_demo(clock, secret)):
         demo.add_reactions(node)

@@ -17,6 +17,7 @@ from shared.address import bracket_ipv6_address
 from shared.environment import ConfigurationError, is_http_url, load_settings, read_secret_file
 from shared.identity.tokens import load_private_key, load_public_key
 from shared.paths import is_present
+from shared.tls import is_other_machine
 from shared.transport.cluster import KafkaCluster
 
 LISTEN_PATTERN = r"([^:\[\]]+|\[[^\[\]]+\]):[0-9]{1,5}"
@@ -72,6 +73,11 @@ class Settings(BaseModel):
     def from_environment(cls, environment: Mapping[str, str] = os.environ) -> Settings:
         """Read the settings from environment variables. Raises ConfigurationError if a value is invalid."""
         return load_settings(cls, environment)
+
+    @property
+    def requested_kind(self) -> bool | None:
+        """True for a demo, False for a real installation, and None if DEMO is not set."""
+        return self.demo if "demo" in self.model_fields_set else None
 
     @property
     def database_name_prefix(self) -> str:
@@ -130,6 +136,8 @@ class Settings(BaseModel):
         then switches to the role.
         """
         query: dict[str, str | int] = {"host": bracket_ipv6_address(self.postgres_host), "port": self.postgres_port}
+        if not self.demo and is_other_machine(self.postgres_host):
+            query["sslmode"] = "verify-full"
         if user.endswith("_owner"):
             query["role"] = self.database_name_prefix + user
         if administers := user == "postgres" or "role" in query:
@@ -143,8 +151,12 @@ class Settings(BaseModel):
         """Return the Kafka connection settings for this user. Raises ConfigurationError if the password is missing."""
         name = self.kafka_admin if user == "admin" else self.kafka_prefix + user
         password = self.require_secret(f"kafka-{user}")
-        tls = self.kafka_tls or self.kafka_ca is not None
-        return KafkaCluster(self.kafka_bootstrap, name, password, self.kafka_prefix, tls, self.kafka_ca)
+        return KafkaCluster(self.kafka_bootstrap, name, password, self.kafka_prefix, self.uses_kafka_tls, self.kafka_ca)
+
+    @property
+    def uses_kafka_tls(self) -> bool:
+        hosts = (re.sub(r":[0-9]+$", "", broker.strip()) for broker in self.kafka_bootstrap.split(","))
+        return self.kafka_tls or self.kafka_ca is not None or (not self.demo and any(map(is_other_machine, hosts)))
 
     @cached_property
     def secret(self) -> bytes:

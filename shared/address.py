@@ -4,6 +4,7 @@ import os
 import re
 
 from shared.environment import ConfigurationError
+from shared.tls import is_loopback
 
 PUBLIC_URL_PATTERN = re.compile(r"https?://[^/?#\s]+")
 WILDCARD_HOSTS = ("0.0.0.0", "::")  # noqa: S104 - only compared
@@ -23,6 +24,15 @@ def get_public_base_url() -> str | None:
 def is_public_address_https() -> bool:
     """Return True if browsers reach the installation by HTTPS."""
     return (get_public_base_url() or "").startswith("https:")
+
+
+def require_https_if_public(host: str, variable: str = "HOST") -> None:
+    """Raise ConfigurationError if a real installation that listens on this host would take logins over plain HTTP."""
+    if not is_loopback(host) and not is_public_address_https():
+        raise ConfigurationError(
+            f"{variable} opens {host} to other machines, which would send passwords unencrypted. Serve Reglament through"
+            f" a reverse proxy with HTTPS and set ADDRESS=https://its.name, or else use 127.0.0.1 in {variable}"
+        )
 
 
 def bracket_ipv6_address(host: str) -> str:

@@ -1,8 +1,8 @@
 """Decides which outgoing requests may use the HTTP proxy set in environment variables such as HTTPS_PROXY."""
 
-from ipaddress import ip_address
-
 import httpx
+
+from shared.tls import is_loopback
 
 
 def may_use_http_proxy(url: str) -> bool:
@@ -12,11 +12,4 @@ def may_use_http_proxy(url: str) -> bool:
     proxy also cannot reach this machine's loopback address.
     """
     target = httpx.URL(url)
-    return target.scheme in ("https", "wss") and not _is_loopback(target.host)
-
-
-def _is_loopback(host: str) -> bool:
-    try:
-        return ip_address(host).is_loopback
-    except ValueError:
-        return host == "localhost"
+    return target.scheme in ("https", "wss") and not is_loopback(target.host)

@@ -142,13 +142,8 @@ def find_agencies_by_sensitive_topic(path: Path | None = None) -> dict[str, list
     return agencies_by_topic
 
 
-def find_event_types_published_unencrypted() -> set[type[PublicFact]]:
-    """Return the event classes whose sensitive fields stay unencrypted, because an agency reads their topic and may need them."""
-    return {BY_NAME[topic].fact for topic in find_agencies_by_sensitive_topic()}
-
-
 def _has_formerly_unencrypted_fields(event: type[PublicFact]) -> bool:
-    """Return whether the event has sensitive fields that an earlier release published unencrypted.
+    """Return whether the event has sensitive fields that an agency could read on its topic before 2.0.0.
 
     Two events are excluded. Version 1 of ApplicationRegistered never holds a citizen's data, and QuestionAnswered has
     always been encrypted.

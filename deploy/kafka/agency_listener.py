@@ -5,12 +5,12 @@ import re
 import socket
 from collections.abc import Mapping
 from dataclasses import dataclass
-from ipaddress import ip_address
 from pathlib import Path
 from typing import NamedTuple
 
 from deploy.kafka.keystore import Keystore, load_keystore
 from shared.environment import ConfigurationError
+from shared.tls import is_loopback
 
 _ADDRESS_PATTERN = re.compile(r"(?P<host>[A-Za-z0-9][A-Za-z0-9.-]*|\[[0-9A-Fa-f:.]+\]):(?P<port>[0-9]{1,5})")
 _WILDCARD_HOSTS = ("0.0.0.0", "::")  # noqa: S104 - refused as addresses
@@ -33,11 +33,7 @@ class ListenerAddress(NamedTuple):
         An empty host means all interfaces. The public host itself cannot be bound, because it may be a firewall's
         address.
         """
-        try:
-            is_loopback = ip_address(self.host).is_loopback
-        except ValueError:
-            is_loopback = self.host == "localhost"
-        return self if is_loopback else self._replace(host="")
+        return self if is_loopback(self.host) else self._replace(host="")
 
 
 @dataclass(frozen=True)

@@ -70,7 +70,9 @@ async def check_connection(admin: KafkaCluster, timeout_seconds: float = 0.0) ->
         await cluster_id(admin)
     except (KafkaError, OSError) as error:
         reason = f" ({error})" if isinstance(error, OSError) else ""
-        message = f"cannot log in as {target}{reason}; check KAFKA_BOOTSTRAP, KAFKA_ADMIN and its secret, KAFKA_TLS and KAFKA_CA"
+        hint = "; brokers on other machines need a SASL_SSL listener" if admin.tls else ""
+        settings = "KAFKA_BOOTSTRAP, KAFKA_ADMIN and its secret, KAFKA_TLS and KAFKA_CA"
+        message = f"cannot log in as {target}{reason}{hint}; check {settings}"
         return _build_requirement_result("connection", False, message)
     return _build_requirement_result("connection", True, f"logged in as {target}")
 

@@ -54,5 +54,7 @@ def build_client_command(program: Path, dsn: str, tunnel: str | None = None) -> 
         "PGUSER": unquote(url.username or ""),
         "PGPASSWORD": unquote(url.password or ""),
     }
+    if "sslmode" in query and not tunnel:
+        connection_variables["PGSSLMODE"] = query["sslmode"]
     inherited = CLEAN_ENVIRONMENT if host.startswith("/") else os.environ
     return [str(program), f"--dbname={unquote(url.path[1:])}"], {**inherited, **connection_variables}

@@ -99,7 +99,8 @@ def _describe_connection_failure(error: Exception) -> ServerRequirement:
     elif isinstance(error, asyncpg.InsufficientPrivilegeError):
         message = f"{error.message}; grant POSTGRES_ADMIN the right to connect to the database postgres"
     else:
-        message = f"it can't be reached ({reason}); see POSTGRES_HOST, POSTGRES_PORT, PGSSLMODE and PGSSLROOTCERT"
+        message = f"it can't be reached ({reason}); see POSTGRES_HOST and POSTGRES_PORT. A server on another machine"
+        message += " needs TLS, with a certificate for that name from the authority in PGSSLROOTCERT"
     return _build_requirement_result("connection", False, message)
 
 

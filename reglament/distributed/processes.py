@@ -17,7 +17,7 @@ from deploy.kafka.feeds import create_feed_topics
 from deploy.kafka.retention import enforce_retention
 from deploy.postgres.requirements import CONNECTION_ERRORS, check_postgres_requirements
 from deploy.requirements import RequirementsNotMet, enforce_requirements
-from reglament.foreground import stop_on_sigterm
+from reglament.foreground import read_host, stop_on_sigterm
 from reglament.gateway.cors import add_cors
 from reglament.gateway.proxies import ServiceProxies, read_portal_upstream_urls, read_upstream_urls
 from reglament.gateway.router import PrefixRouter
@@ -37,7 +37,7 @@ from reglament.storage.home import WrongInstallationKind
 from reglament.storage.installation_kind import REAL_STARTED_AS_DEMO, require_stored_kind
 from reglament.storage.passwords import DEMO_OPERATOR_TOKEN_FILE, POSTGRES_SERVICE_ROLES
 from reglament.storage.pending_restore import PENDING_RESTORE_FILE, PENDING_RESTORE_MESSAGE
-from shared.address import bracket_ipv6_address
+from shared.address import bracket_ipv6_address, require_https_if_public
 from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import SERVICES, topics_read_by
 from shared.environment import ConfigurationError
@@ -48,6 +48,7 @@ from shared.kernel.store.restore_guard import RestoredBehind
 from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
 from shared.telemetry.log import configure_logging, log
 from shared.telemetry.recording import record_spans
+from shared.tls import is_unprotected_url, list_container_hosts
 from shared.transport.cluster import CREATE_TOPICS_TIMEOUT_SECONDS, KafkaCluster, create_topics
 from shared.transport.dead_letters import DeadLetterCipher
 from shared.transport.receiver import run_kafka_event_receiver
@@ -81,11 +82,12 @@ async def provision_databases(settings: Settings) -> None:
         raise RequirementsNotMet(PENDING_RESTORE_MESSAGE)
     demo_token = settings.find_secret(DEMO_OPERATOR_TOKEN_FILE)
     is_real_home = None if demo_token is None else not demo_token
-    if is_real_home and settings.demo:
+    is_demo = bool(demo_token) if settings.requested_kind is None else settings.demo
+    if is_real_home and is_demo:
         raise WrongInstallationKind(f"the secrets in {settings.secrets} belong to {REAL_STARTED_AS_DEMO}")
     enforce_requirements(await check_postgres_requirements(settings, stores.DATABASES))
     passwords = {role: settings.require_secret(f"postgres-{role}") for role in POSTGRES_SERVICE_ROLES}
-    await stores.prepare_databases(settings, settings.demo, passwords, is_real_home=is_real_home)
+    await stores.prepare_databases(settings, is_demo, passwords, is_real_home=is_real_home)
     log("provisioned")
 
 
@@ -127,6 +129,7 @@ async def _wait_for_kafka_grants(admin: KafkaCluster, services: dict[str, KafkaC
 
 async def run_api(service: str, settings: Settings) -> None:
     """Serve the HTTP API of one service. Background work is left to the service's worker."""
+    settings = await _adopt_stored_kind(settings, service)
     async with _open_service_node(service, settings) as node:
         notifications = partial(send_and_receive_commit_notifications, node.store)
         await node.calendar_follower.load()
@@ -146,6 +149,7 @@ async def run_worker(service: str, settings: Settings) -> None:
     """Run the background work of one service: outbox relay, Kafka consumer, event handlers (reactions) and
     projections.
     """
+    settings = await _adopt_stored_kind(settings, service)
     if service == "notification":
         from services.notification.settings import check_mail_settings, check_sms_settings
 
@@ -181,9 +185,10 @@ async def run_gateway(settings: Settings) -> None:
     the secrets are a demo's.
     """
     if settings.demo or settings.find_secret(DEMO_OPERATOR_TOKEN_FILE):
-        with _explain_connection_failure(settings):
-            await require_stored_kind(settings, "demonstration", settings.demo)
-    async with _open_clock(settings) as clock, ServiceProxies(read_upstream_urls()) as proxy:
+        settings = await _adopt_stored_kind(settings, "demonstration")
+    if not settings.demo:
+        _require_https_for_gateway(settings)
+    async with _open_clock(settings) as clock, ServiceProxies(read_upstream_urls(is_demo=settings.demo)) as proxy:
         operator = partial(settings.require_secret, DEMO_OPERATOR_TOKEN_FILE)
         own = dict.fromkeys(
             NON_PORTAL_PATH_PREFIXES, build_health_and_demo_app(clock, settings, proxy.find_unready_services, operator)
@@ -194,12 +199,23 @@ async def run_gateway(settings: Settings) -> None:
         )
 
 
+def _require_https_for_gateway(settings: Settings) -> None:
+    """A container listens on all of its addresses, and Docker opens the port on HOST."""
+    if list_container_hosts():
+        require_https_if_public(read_host())
+    elif not settings.listen_pem:
+        require_https_if_public(settings.listen_address[0], "LISTEN")
+
+
 async def run_portal(settings: Settings) -> None:
     """Serve the portal's pages. The portal uses only the public APIs, like any other client."""
     from reglament.gateway.direct_reads import DirectReadTransport
     from services.portal.http_client import create_http_client
 
-    async with create_http_client(settings.portal_interface, DirectReadTransport(read_portal_upstream_urls())) as http:
+    if not settings.demo and is_unprotected_url(settings.portal_interface):
+        raise ConfigurationError("PORTAL_INTERFACE: write https:// for a gateway on another machine")
+    direct_reads = DirectReadTransport(read_portal_upstream_urls(is_demo=settings.demo))
+    async with create_http_client(settings.portal_interface, direct_reads) as http:
         answering = build_portal_app(http, settings.load_key("portal-secret", str))
         await _serve_http(
             settings, PrefixRouter(dict.fromkeys(HEALTH_AND_METRICS_PATHS, create_health_and_metrics_app()), answering)
@@ -220,10 +236,15 @@ async def find_readiness_problems(node: ServiceNode) -> dict[str, str]:
     }
 
 
+async def _adopt_stored_kind(settings: Settings, database: str) -> Settings:
+    """Return the settings with the kind that this database stores. Raises WrongInstallationKind if DEMO contradicts it."""
+    with _explain_connection_failure(settings):
+        is_demo = await require_stored_kind(settings, database, settings.requested_kind)
+    return settings.model_copy(update={"demo": is_demo})
+
+
 @asynccontextmanager
 async def _open_service_node(service: str, settings: Settings) -> AsyncIterator[ServiceNode]:
-    with _explain_connection_failure(settings):
-        await require_stored_kind(settings, service, settings.demo)
     async with AsyncExitStack() as exit_stack:
         clock = await exit_stack.enter_async_context(_open_clock(settings))
         with _explain_connection_failure(settings):

@@ -7,6 +7,7 @@ so it sends no e-mail, webhook or Kafka record, and the running installation not
 from collections.abc import AsyncIterator, Iterator
 from contextlib import AsyncExitStack, contextmanager
 from dataclasses import asdict
+from math import inf
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
@@ -46,7 +47,7 @@ async def check_backup(folder: Path, key_file: Path | None = None) -> dict[str, 
     """
     if newest := find_newest_backup(folder):
         warn_about_skipped_backups(newest)
-    backup = BackupFolder.open(newest or folder, key_file)
+    backup = BackupFolder.open(newest or folder, key_file, confirmed_age_days=inf)  # The copy is deleted again.
     dumps = find_restorable_dumps(backup)
     _, taken_at, prefix = backup.read_description()
     events, differences = {}, []

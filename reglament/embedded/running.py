@@ -17,11 +17,12 @@ from reglament.client.client import Answered
 from reglament.client.connection import NotServing
 from reglament.client.first_operator import told_if_needed
 from reglament.embedded.serving import RunMode, serve_installation
-from reglament.foreground import PortUnavailable, notify_service_manager, read_port
+from reglament.foreground import PortUnavailable, notify_service_manager, read_host, read_port
 from reglament.operator_files import validate_operator_files_and_warn
 from reglament.storage.home import InstallationHome, WrongInstallationKind
 from reglament.storage.home_folder import InstallationHomeUnusable, find_data_folder
 from services.notification.settings import check_mail_settings, check_sms_settings
+from shared.address import require_https_if_public
 from shared.environment import ConfigurationError
 from shared.procedure.editions import InvalidRegulation
 from shared.progress import track_progress
@@ -69,6 +70,7 @@ def run_embedded_installation(demonstration: bool, mode: str, greet: Greeting) -
             check_mail_settings()
             if not demonstration:
                 check_sms_settings()
+                require_https_if_public(read_host())
             load_span_store_limits()
         chosen, is_new = parse_run_mode(mode), not os.access(find_data_folder() / "installation.json", os.F_OK)
         home = InstallationHome.open(None, demonstration)

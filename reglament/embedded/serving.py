@@ -22,6 +22,7 @@ from reglament.foreground import bind_port, ignore_stop_signals, stop_on_sigterm
 from reglament.http_server import serve_app
 from reglament.interpreter import tune_interpreter_after_startup
 from reglament.service_apps import load_demo
+from reglament.settings import Settings
 from reglament.storage.external_postgres import find_external_postgres, prepare_external_postgres
 from reglament.storage.home import InstallationHome
 from reglament.storage.log_files import LogRotator
@@ -65,12 +66,17 @@ def serve_installation(
             if mode == "kafka" and not external_bootstrap
             else None
         )
-        bootstrap = broker.bootstrap_servers if broker else external_bootstrap
-        system = EmbeddedSystem(home, postgres, KafkaCluster(bootstrap) if bootstrap else None)
+        cluster = KafkaCluster(broker.bootstrap_servers) if broker else None
+        system = EmbeddedSystem(home, postgres, _read_external_kafka(home) if external_bootstrap else cluster)
         servers.enter_context(record_spans(os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT")))
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
             own_servers = [s for s in (postgres, broker) if isinstance(s, EmbeddedPostgres | LocalKafkaBroker)]
             runner.run(_serve_embedded_system(system, listener, work, own_servers, progress))
+
+
+def _read_external_kafka(home: InstallationHome) -> KafkaCluster:
+    settings = Settings.from_environment({**os.environ, "DEMO": str(home.demonstration)})
+    return KafkaCluster(settings.kafka_bootstrap, tls=settings.uses_kafka_tls, ca_file=settings.kafka_ca)
 
 
 @track_progress("Starting PostgreSQL")

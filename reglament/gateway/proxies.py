@@ -11,7 +11,7 @@ from starlette.types import ASGIApp
 from reglament.gateway.portal_proxy import PortalProxy
 from reglament.gateway.proxy_http import ServiceProxy
 from reglament.gateway.upstream_names import PORTAL_UPSTREAM_NAME, UPSTREAM_NAMES
-from reglament.gateway.upstreams import UpstreamUrls
+from reglament.gateway.upstreams import UnprotectedUpstream, UpstreamUrls
 from shared.contracts.topics import SERVICES
 from shared.environment import ConfigurationError
 from shared.kernel.runtime.disk_space import DISK_FULL_REASON
@@ -22,23 +22,34 @@ MAX_PORTAL_CONNECTIONS = 8192
 """Connection limit for the portal. It is high because each open page with live updates holds a connection."""
 
 
-def read_upstream_urls() -> dict[str, UpstreamUrls]:
+def read_upstream_urls(*, is_demo: bool = False) -> dict[str, UpstreamUrls]:
     """Return each service's URLs, from UPSTREAM_INTAKE and similar variables. The default is the container's name.
 
     Raises ConfigurationError.
     """
-    return {name: _read_upstreams(f"UPSTREAM_{name.upper()}", f"http://{name}-api:8000") for name in UPSTREAM_NAMES}
+    return {
+        name: _read_upstreams(f"UPSTREAM_{name.upper()}", f"http://{name}-api:8000", is_demo=is_demo)
+        for name in UPSTREAM_NAMES
+    }
 
 
-def read_portal_upstream_urls() -> dict[str, UpstreamUrls]:
+def read_portal_upstream_urls(*, is_demo: bool = False) -> dict[str, UpstreamUrls]:
     """Return the URLs of the services that the portal may read without the gateway. Raises ConfigurationError."""
     variables = {service: f"PORTAL_UPSTREAM_{service.upper()}" for service in SERVICES}
-    return {service: _read_upstreams(variable) for service, variable in variables.items() if os.environ.get(variable)}
+    return {
+        service: _read_upstreams(variable, is_demo=is_demo)
+        for service, variable in variables.items()
+        if os.environ.get(variable)
+    }
 
 
-def _read_upstreams(variable: str, default: str = "") -> UpstreamUrls:
+def _read_upstreams(variable: str, default: str = "", *, is_demo: bool) -> UpstreamUrls:
     try:
-        upstreams = UpstreamUrls(os.environ.get(variable) or default)
+        upstreams = UpstreamUrls(os.environ.get(variable) or default, is_demo=is_demo)
+    except UnprotectedUpstream:
+        raise ConfigurationError(
+            f"{variable}: write https:// for a process on another machine, and give that process LISTEN_PEM"
+        ) from None
     except OSError, UnicodeError:
         raise ConfigurationError(f"{variable}: after `file:`, name a readable text file in UTF-8") from None
     except ValueError:

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from shared.environment import is_http_url
 from shared.telemetry.log import log
-from shared.tls import allow_self_made_certificate_authority
+from shared.tls import allow_self_made_certificate_authority, is_unprotected_url
 
 UPSTREAM_FILE_SETTING_PREFIX = "file:"
 
@@ -21,6 +21,10 @@ def load_upstream_tls_context() -> ssl.SSLContext:
     return allow_self_made_certificate_authority(ssl.create_default_context())
 
 
+class UnprotectedUpstream(ValueError):
+    """An upstream on another machine has an `http` URL."""
+
+
 class UpstreamUrls:
     """Base URLs of a service's processes.
 
@@ -28,14 +32,15 @@ class UpstreamUrls:
     changes. A change that cannot be used is ignored.
     """
 
-    def __init__(self, setting: str) -> None:
+    def __init__(self, setting: str, *, is_demo: bool = False) -> None:
         """Raises ValueError, or OSError for a file that exists but cannot be read."""
+        self._is_demo = is_demo
         self._file = (
             Path(setting.removeprefix(UPSTREAM_FILE_SETTING_PREFIX))
             if setting.startswith(UPSTREAM_FILE_SETTING_PREFIX)
             else None
         )
-        self._urls = [] if self._file else _check_urls(setting.split(","))
+        self._urls = [] if self._file else self._check_urls(setting.split(","))
         self._file_mtime_ns = 0
         self._call_counter = count()
         self._read_file_if_changed()
@@ -57,11 +62,12 @@ class UpstreamUrls:
         with suppress(FileNotFoundError):
             if self._file and (changed := self._file.stat().st_mtime_ns) != self._file_mtime_ns:
                 self._file_mtime_ns = changed
-                self._urls = _check_urls(self._file.read_text("utf-8-sig").split())
+                self._urls = self._check_urls(self._file.read_text("utf-8-sig").split())
 
-
-def _check_urls(texts: list[str]) -> list[str]:
-    urls = [text.strip().rstrip("/") for text in texts if text.strip()]
-    if not all(url.isascii() and is_http_url(url) for url in urls):
-        raise ValueError("not a list of URLs")
-    return urls
+    def _check_urls(self, texts: list[str]) -> list[str]:
+        urls = [text.strip().rstrip("/") for text in texts if text.strip()]
+        if not all(url.isascii() and is_http_url(url) for url in urls):
+            raise ValueError("not a list of URLs")
+        if not self._is_demo and any(map(is_unprotected_url, urls)):
+            raise UnprotectedUpstream
+        return urls

@@ -67,7 +67,7 @@ def stuck(as_json: JsonOutputOption = False) -> None:
 @app.command()
 @track_progress("Loading Reglament")
 def check(as_json: JsonOutputOption = False) -> None:
-    """Check that PostgreSQL, Kafka and this machine meet the requirements. Exit code 1 if they do not.
+    """Check the servers, this machine and the offices, also before an upgrade. Exit code 1 if something is lacking.
 
     Lines marked with `!`, such as a suspiciously small amount, are warnings and do not change the exit code.
     """

@@ -1,9 +1,10 @@
-"""Commands for a whole installation: `login`, `logout`, `rebuild`, `prepare-upgrade`, `backup-key`, `backup` and `restore`."""
+"""Commands for a whole installation: logging in, rebuilding, preparing an upgrade, backing up and restoring."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
@@ -13,6 +14,9 @@ from reglament.output import JsonOutputOption, print_result
 from reglament.storage.home_folder import find_data_folder
 from shared.contracts.services import SERVICES, Service
 from shared.progress import track_progress
+
+if TYPE_CHECKING:
+    from reglament.storage.restore import RestoredInstallation
 
 app = typer.Typer(no_args_is_help=True)
 REBUILD_TIMEOUT_SECONDS = 3600.0
@@ -168,6 +172,12 @@ def restore(
     skip_damaged: Annotated[
         bool, typer.Option("--skip-damaged-documents", help="Leave out the documents whose file is missing or damaged.")
     ] = False,
+    as_copy: Annotated[
+        bool, typer.Option("--as-copy", help="Make a copy for trials, which never sends anything and is marked.")
+    ] = False,
+    confirm_age: Annotated[
+        int, typer.Option(metavar="DAYS", min=0, help="Restore a backup of this age, though it may undo erasures.")
+    ] = 0,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Restore a full backup into a new REGLAMENT_HOME, or restore one service of a stopped installation."""
@@ -179,16 +189,27 @@ def restore(
         raise typer.BadParameter("leave out --check and --service", param_hint="--keys-only")
     if skip_damaged and check:
         raise typer.BadParameter("a check skips nothing; leave out --check", param_hint="--skip-damaged-documents")
+    if as_copy and (check or service):
+        raise typer.BadParameter("leave out --check and --service", param_hint="--as-copy")
     if keys_only:
-        return _restore_keys(source, key, as_json)
+        return _restore_keys(
+            partial(
+                restoring.restore_keys, folder=source, key_file=key, confirmed_age_days=confirm_age, as_copy=as_copy
+            ),
+            as_json,
+        )
     if check:
         return _check_backup(source, key, as_json)
     if service is None:
-        names = run_async_or_exit_on_error(
-            restoring.restore_full_backup(find_data_folder(), source, key, skips_damaged_documents=skip_damaged),
-            "Restoring",
+        restore_all = restoring.restore_full_backup(
+            find_data_folder(),
+            source,
+            key,
+            skips_damaged_documents=skip_damaged,
+            confirmed_age_days=confirm_age,
+            as_copy=as_copy,
         )
-        return print_result(names, as_json, lambda t: "\n".join(f"restored {name}" for name in t))
+        return _report_restored(run_async_or_exit_on_error(restore_all, "Restoring"), as_json)
     missing = run_async_or_exit_on_error(
         restoring.restore_service(find_data_folder(), source, service, key, skips_damaged_documents=skip_damaged),
         "Restoring",
@@ -197,6 +218,17 @@ def restore(
     return print_result(
         result, as_json, lambda t: f"restored {t['restored']}" + (MISSING_EVENTS_WARNING.format(**t) if missing else "")
     )
+
+
+@app.command("confirm-restore")
+@track_progress("Loading Reglament")
+def confirm_restore(as_json: JsonOutputOption = False) -> None:
+    """Confirm that this restored installation replaces its original. It then sends e-mail, SMS and agencies' events."""
+    from reglament.storage import restore as restoring
+
+    was_held = run_async_or_exit_on_error(restoring.confirm_restore(find_data_folder()), "Confirming")
+    outcome = "This installation now sends what has waited." if was_held else "This installation holds nothing back."
+    print_result({"was_held": was_held}, as_json, lambda _: outcome)
 
 
 @app.command("prepare-upgrade")
@@ -215,11 +247,17 @@ def prepare_upgrade(
     print_result(report, as_json, lambda t: "Nothing is prepared now." if discard else upgrade.format_report(t))
 
 
-def _restore_keys(source: Path, key: Path | None, as_json: bool) -> None:
-    from reglament.storage.restore import restore_keys
+def _report_restored(restored: RestoredInstallation, as_json: bool) -> None:
+    from reglament.storage.restoration import ADVICE_BY_STATE
 
+    print_result(restored.databases, as_json, lambda t: "\n".join(f"restored {name}" for name in t))
+    typer.echo(f"Repeat every erasure that was made after {restored.taken_at:%Y-%m-%d %H:%M} UTC.", err=True)
+    typer.echo(ADVICE_BY_STATE[restored.state], err=True)
+
+
+def _restore_keys(restore_keys: Callable[[Path], None], as_json: bool) -> None:
     async def restore_into_home() -> Path:
-        restore_keys(home := find_data_folder(), source, key)
+        restore_keys(home := find_data_folder())
         return home
 
     home = run_async_or_exit_on_error(restore_into_home(), "Restoring the keys")

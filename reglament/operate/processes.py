@@ -30,7 +30,7 @@ def stack(
 ) -> None:
     """Start each service as separate processes, with PostgreSQL and Kafka, on 127.0.0.1:8000.
 
-    Runs a demo unless DEMO=0. Set PORT to use another port.
+    A new installation is real unless DEMO=1. Set PORT to use another port.
     """
     with track_progress("Loading Reglament"):
         from reglament.stack import start as stacks
@@ -49,8 +49,8 @@ def secrets(
     ] = None,
     as_json: JsonOutputOption = False,
 ) -> None:
-    """Write the secret files that docker-compose.yml needs into REGLAMENT_HOME. By default they set up a demo; set
-    DEMO=0 for a real installation.
+    """Write the secret files that docker-compose.yml needs into REGLAMENT_HOME. A new installation is real unless
+    DEMO=1.
 
     In a clone, it also lets the containers read the shipped configuration in `deploy`.
     """
@@ -70,7 +70,9 @@ def secrets(
     print_result(str(written), as_json, str)
     for warning in share_mounted_files(Path()):
         typer.echo(f"warning: {warning}", err=True)
-    if not (home.demonstration or is_restore_pending(home.path)) and (serving := home.read_running_server_info()):
+    if home.demonstration:
+        typer.echo(f"{home.path} holds a demo, in which anybody can log in as any user.", err=True)
+    elif not is_restore_pending(home.path) and (serving := home.read_running_server_info()):
         typer.echo(f"If this installation is new, start it. Then:\n{told(serving[0], home)}", err=True)
 
 

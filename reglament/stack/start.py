@@ -52,7 +52,7 @@ from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.log_files import LogRotator
 from reglament.storage.pending_restore import require_no_pending_restore
 from services.notification.settings import check_mail_settings, check_sms_settings
-from shared.address import build_listener_url
+from shared.address import build_listener_url, require_https_if_public
 from shared.eds.trust import load_trust_config
 from shared.environment import ConfigurationError, read_secret_file
 from shared.kernel.runtime.disk_space import HOME_DISK_MONITOR
@@ -95,6 +95,7 @@ def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
         home, url = _open_data_folder(), _choose_gateway_url()
         require_no_pending_restore(home.path)
         if not home.demonstration:
+            require_https_if_public(read_host())
             load_trust_config()  # Fail here on a bad trust file, not in the logs of processes that cannot start.
         with ExitStack() as exit_stack:
             console.print("Starting PostgreSQL, Kafka and the services …")
@@ -142,8 +143,8 @@ def _load_agency_listener_and_warn(brokers: int) -> AgencyListener | None:
 
 
 def _open_data_folder() -> InstallationHome:
-    """Read DEMO as the processes do under Compose, where it is 1 by default. Raises ConfigurationError."""
-    return InstallationHome.open(None, Settings.from_environment({"DEMO": os.environ.get("DEMO") or "1"}).demo)
+    """Without DEMO, an existing installation keeps its kind, and a new one is real. Raises ConfigurationError."""
+    return InstallationHome.open(None, Settings.from_environment({"DEMO": os.environ.get("DEMO", "")}).requested_kind)
 
 
 @track_progress("Starting the stack", is_logged=True)
@@ -209,6 +210,7 @@ def build_compose_variables(home: InstallationHome) -> dict[str, str]:
         **os.environ,
         **upstreams,
         "DEMO": str(int(home.demonstration)),
+        "CONTAINER_HOSTS": "",
         "OTEL_EXPORTER_OTLP_ENDPOINT": telemetry,
         "FORWARDED_ALLOW_IPS": os.environ.get("FORWARDED_ALLOW_IPS") or LOOPBACK_PROXIES,
     }

@@ -33,7 +33,7 @@ from reglament.storage.backup_encryption import (
 from reglament.storage.day_files import DAY_FILE_PATTERN, RESTORE_GUARD_TABLE, flush_to_disk, list_document_paths
 from reglament.storage.document_backup import IS_MIGRATED_FOR_DAY_FILES_SQL, DatabaseSnapshot, DocumentBackup
 from reglament.storage.external_postgres import find_external_postgres, require_no_foreign_databases
-from reglament.storage.home import SECRET_LENGTH_BYTES, parse_demo_flag, read_demo_flag
+from reglament.storage.home import SECRET_LENGTH_BYTES, is_demo_home, parse_demo_flag, read_demo_flag
 from reglament.storage.home_folder import TEMPORARY_FILE_SUFFIX, write_owner_only_file
 from reglament.storage.installation_kind import read_stored_kind
 from reglament.storage.pending_restore import require_no_pending_restore
@@ -82,6 +82,8 @@ async def create_backup(
             await require_no_foreign_databases(home, cluster)
         if is_full:
             await _require_restorable_kind(home, cluster)
+        if not keys:
+            await _require_demo(home, cluster)
         tools = await PostgresTools.choose_and_warn(cluster)
         with lock_backup_folder(folder), _use_staging_folder(folder) as staging:
             shared = [backup / "services" for backup in earlier or [folder]]
@@ -169,6 +171,16 @@ async def _require_restorable_kind(home: Path, cluster: PostgresCluster) -> None
         raise BackupOrRestoreError(
             f"the databases belong to a demo, but installation.json in {home} describes a real installation;"
             " such a backup could not be restored"
+        )
+
+
+async def _require_demo(home: Path, cluster: PostgresCluster) -> None:
+    """Raise BackupOrRestoreError unless the data are invented. Real databases may have a demo's home folder."""
+    is_demo = await read_stored_kind(cluster.build_database_dsn(get_database_name("vault")))
+    if is_demo is False or not is_demo_home(home):
+        raise BackupOrRestoreError(
+            "a real installation's backup must be encrypted, because it holds every key. Run `reglament backup-key FILE`"
+            " on another machine, and add `--encrypt-to` with the public key that it prints"
         )
 
 

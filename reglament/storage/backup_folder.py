@@ -44,15 +44,19 @@ class BackupDescription(NamedTuple):
 class BackupFolder:
     """A backup to restore from. `secret_keys` is empty if it is not encrypted.
 
+    `confirmed_age_days` is the age up to which the operator has agreed to restore it.
     Files are named by their path in an unencrypted backup, such as `vault/vault.dump`.
     """
 
     path: Path
     secret_keys: Sequence[Identity] = ()
     skips_damaged_documents: bool = False
+    confirmed_age_days: float = 0
 
     @classmethod
-    def open(cls, path: Path, key_file: Path | None, *, skips_damaged_documents: bool = False) -> Self:
+    def open(
+        cls, path: Path, key_file: Path | None, *, skips_damaged_documents: bool = False, confirmed_age_days: float = 0
+    ) -> Self:
         """Open the backup in this folder. Raises BackupOrRestoreError if there is none, or if it needs a key."""
         if not (is_present(path) and path.is_dir()):
             raise BackupOrRestoreError(f"there is no folder {path}; name the folder that `reglament backup` wrote")
@@ -69,7 +73,7 @@ class BackupFolder:
             raise BackupOrRestoreError(f"the backup in {path} is encrypted; give its secret key with --key FILE")
         if key_file and not is_encrypted:
             raise BackupOrRestoreError(f"the backup in {path} is not encrypted; if you expect that, leave out --key")
-        return cls(path, read_secret_keys(key_file) if key_file else (), skips_damaged_documents)
+        return cls(path, read_secret_keys(key_file) if key_file else (), skips_damaged_documents, confirmed_age_days)
 
     def locate_file(self, name: str) -> Path:
         return add_encrypted_suffix(self.path / name) if self.secret_keys else self.path / name

@@ -81,8 +81,12 @@ async def _may_have_moved_to_external_server(home: Path) -> bool:
 
 
 def read_postgres_settings(home: Path) -> Settings:
-    """Read the PostgreSQL variables. Secrets come from the home folder, unless SECRETS names another folder."""
-    return Settings.from_environment({**os.environ, "SECRETS": os.environ.get("SECRETS") or str(home / SECRETS_FOLDER)})
+    """Read the PostgreSQL variables. Secrets come from the home folder, unless SECRETS names another folder.
+
+    DEMO is ignored, so that it cannot switch off TLS for a real installation's home.
+    """
+    secrets = os.environ.get("SECRETS") or str(home / SECRETS_FOLDER)
+    return Settings.from_environment({**os.environ, "SECRETS": secrets, "DEMO": "0"})
 
 
 def require_bundled_postgres_in_use(home: Path) -> None:

@@ -163,6 +163,14 @@ def read_demo_flag(folder: Path) -> bool:
     return parse_demo_flag((folder / "installation.json").read_bytes())
 
 
+def is_demo_home(folder: Path) -> bool:
+    """A folder that is new or damaged counts as a real installation's."""
+    try:
+        return read_demo_flag(folder)
+    except OSError, ValueError:
+        return False
+
+
 def _has_been_used(folder: Path) -> bool:
     return is_present(folder / "signing-key.pem") and any(
         is_present(folder / name) for name in ("postgres", SECRETS_FOLDER)

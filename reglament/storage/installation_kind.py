@@ -46,15 +46,20 @@ async def read_stored_kind(dsn: str) -> bool | None:
     return is_demo
 
 
-async def require_stored_kind(cluster: PostgresCluster, name: str, demonstration: bool) -> None:
-    """Check one database with a running process's rights. Raises WrongInstallationKind or RequirementsNotMet."""
+async def require_stored_kind(cluster: PostgresCluster, name: str, demonstration: bool | None) -> bool:
+    """Return whether a database is a demo's, read with a running process's rights.
+
+    Raises WrongInstallationKind if the other kind is asked for, or RequirementsNotMet.
+    """
     is_demo = await read_stored_kind(cluster.build_database_dsn(get_database_name(name), name))
     if is_demo is None:
         raise RequirementsNotMet(
             "the databases do not say yet whether this installation is real or a demo;"
             " run `reglament process provision` first"
         )
-    _require_same_kind(cluster, name, is_demo, demonstration)
+    if demonstration is not None:
+        _require_same_kind(cluster, name, is_demo, demonstration)
+    return is_demo
 
 
 async def store_kind(

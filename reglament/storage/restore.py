@@ -7,6 +7,7 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from contextlib import asynccontextmanager, contextmanager, nullcontext
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from typing import NamedTuple
 
 from asyncpg import Connection
 
@@ -18,10 +19,17 @@ from deploy.postgres.provision import (
     get_database_name,
     get_owner_role,
 )
+from deploy.postgres.requirements import require_connection
 from deploy.postgres.session import open_session
 from reglament.settings import Settings
 from reglament.storage import stores
-from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES, are_secrets_intact, record_backup_completed
+from reglament.storage.backup import (
+    BACKUP_TIME_FILE,
+    SECRET_FILES,
+    are_secrets_intact,
+    record_backup_completed,
+    require_installation,
+)
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.document_restore import (
@@ -32,6 +40,7 @@ from reglament.storage.document_restore import (
 from reglament.storage.external_postgres import (
     claim_databases_for_installation,
     find_external_postgres,
+    require_no_foreign_databases,
     require_own_databases,
     require_usable_server,
 )
@@ -43,20 +52,36 @@ from reglament.storage.passwords import SECRETS_FOLDER, write_secret
 from reglament.storage.pending_restore import PENDING_RESTORE_FILE, is_restore_pending, require_no_pending_restore
 from reglament.storage.postgres import open_postgres
 from reglament.storage.postgres_tools import PostgresTools
+from reglament.storage.restoration import confirm_restoration, record_restoration
 from shared.contracts.topics import READERS, SERVICES
+from shared.identity.tokens import create_key_pair
+from shared.kernel.store.restoration import RestorationState
 from shared.paths import is_present
 from shared.progress import track_progress
 from shared.texts.bundled_yaml import load_bundled_yaml
 
+SIGNING_KEY_FILE = "signing-key.pem"
 # Deleting these checkpoints makes the services deliver their events to the restored service again.
 RESET_DELIVERY_CHECKPOINTS_SQL = "delete from cursors where name = $1 or name like 'kafka:%'"
 SELECT_CONNECTED_ROLE_SQL = "select min(usename::text) from pg_stat_activity where usename = any($1::text[])"
 
 
+class RestoredInstallation(NamedTuple):
+    databases: list[str]
+    state: RestorationState
+    taken_at: datetime
+
+
 async def restore_full_backup(
-    home: Path, folder: Path, key_file: Path | None = None, *, skips_damaged_documents: bool = False
-) -> list[str]:
-    """Create a new installation in `home` from a full backup, and return the names of the restored databases.
+    home: Path,
+    folder: Path,
+    key_file: Path | None = None,
+    *,
+    skips_damaged_documents: bool = False,
+    confirmed_age_days: int = 0,
+    as_copy: bool = False,
+) -> RestoredInstallation:
+    """Create a new installation in `home` from a full backup.
 
     The databases go into `home`, or onto the server in POSTGRES_HOST. In the second case, `home` may come from
     `restore_keys`. A failure leaves nothing behind. `key_file` opens an encrypted backup. Raises BackupOrRestoreError.
@@ -65,53 +90,65 @@ async def restore_full_backup(
         require_no_pending_restore(home)
     has_keys = is_restore_pending(home)
     home = home if has_keys else _resolve_empty_data_folder(home)
-    backup = BackupFolder.open(folder, key_file, skips_damaged_documents=skips_damaged_documents)
+    backup = BackupFolder.open(
+        folder, key_file, skips_damaged_documents=skips_damaged_documents, confirmed_age_days=confirmed_age_days
+    )
     files = find_restorable_dumps(backup)
     if has_keys:
-        _require_keys_of_backup(backup, home)
-    with nullcontext(home) if has_keys else _build_home_folder(backup, home) as target:
+        _require_keys_of_backup(backup, home, as_copy)
+    with nullcontext(home) if has_keys else _build_home_folder(backup, home, as_copy) as target:
         with open_postgres(target, new=True) as cluster:
             if isinstance(cluster, Settings):
                 await require_usable_server(cluster)
-            await restore_databases(cluster, backup, files, target)
+            state = await restore_databases(cluster, backup, files, target, as_copy=as_copy)
         write_owner_only_file(target / SAMPLE_CASE_PLAYED_MARKER_FILE, "")
     if is_present(secret := home / SECRETS_FOLDER / PENDING_RESTORE_FILE):
         write_secret(secret, "")
     (home / PENDING_RESTORE_FILE).unlink(missing_ok=True)
-    return list(files)
+    return RestoredInstallation(list(files), state, backup.read_description().taken_at)
 
 
-def restore_keys(home: Path, folder: Path, key_file: Path | None = None) -> None:
+def restore_keys(
+    home: Path, folder: Path, key_file: Path | None = None, *, confirmed_age_days: int = 0, as_copy: bool = False
+) -> None:
     """Create `home` with only the secrets of a full backup. Raises BackupOrRestoreError.
 
     Under Docker, PostgreSQL cannot start before there is a home folder with its password.
     """
     home = _resolve_empty_data_folder(home)
-    backup = BackupFolder.open(folder, key_file)
+    backup = BackupFolder.open(folder, key_file, confirmed_age_days=confirmed_age_days)
     find_restorable_dumps(backup)
-    with _build_home_folder(backup, home) as staging:
+    with _build_home_folder(backup, home, as_copy) as staging:
         write_owner_only_file(staging / PENDING_RESTORE_FILE, "")
 
 
 @contextmanager
-def _build_home_folder(backup: BackupFolder, home: Path) -> Iterator[Path]:
-    """Yield a temporary folder with the backup's secrets. It becomes `home` only if the `with` block succeeds."""
+def _build_home_folder(backup: BackupFolder, home: Path, as_copy: bool) -> Iterator[Path]:
+    """Yield a temporary folder with the backup's secrets. It becomes `home` only if the `with` block succeeds.
+
+    A copy gets a signing key of its own, so that it and its original reject each other's tokens.
+    """
     staging = home.with_name(f"{home.name}.restoring")
     shutil.rmtree(staging, ignore_errors=True)
     try:
         restore_secrets(backup, staging)
+        if as_copy:
+            write_owner_only_file(staging / SIGNING_KEY_FILE, create_key_pair()[0].decode())
         yield staging
         staging.rename(home)
     finally:
         shutil.rmtree(staging, ignore_errors=True)
 
 
-def _require_keys_of_backup(backup: BackupFolder, home: Path) -> None:
-    if any(backup.read_file(f"vault/{name}") != (home / name).read_bytes() for name in SECRET_FILES):
+def _require_keys_of_backup(backup: BackupFolder, home: Path, as_copy: bool) -> None:
+    differing = {name for name in SECRET_FILES if backup.read_file(f"vault/{name}") != (home / name).read_bytes()}
+    if differing - {SIGNING_KEY_FILE}:
         raise BackupOrRestoreError(
             f"{home} has other keys than the backup {backup.path}; move that home folder away, and create a new one"
             " with `reglament restore --keys-only`"
         )
+    if bool(differing) != as_copy:
+        raise BackupOrRestoreError("give --as-copy in both steps of the restore, or in neither")
 
 
 async def restore_service(
@@ -149,6 +186,17 @@ async def restore_service(
             async with open_session(postgres.build_database_dsn(get_database_name(neighbour))) as connection:
                 await connection.execute(RESET_DELIVERY_CHECKPOINTS_SQL, f"copy:{service}")
         return (await stores.prepare_databases(postgres, is_demo))[service]
+
+
+async def confirm_restore(home: Path) -> bool:
+    """Let the restored installation in `home` send, and return False if it held nothing back. It may be running."""
+    require_installation(home)
+    external = await find_external_postgres(home, may_have_moved=True)
+    with open_postgres(home, ignore_host=external is None) as postgres:
+        await require_connection(postgres)
+        if isinstance(postgres, Settings):
+            await require_no_foreign_databases(home, postgres)
+        return await confirm_restoration(postgres)
 
 
 def _require_backup_of_same_installation(backup: BackupFolder, home: Path) -> None:
@@ -215,7 +263,8 @@ async def _settle_restored_kind(
 ) -> None:
     """Give real databases a real home folder, and refuse a backup that mixes both kinds.
 
-    A real installation has a demo's home folder if `reglament secrets` ran without DEMO=0. Its backups must still open.
+    A real installation has a demo's home folder if `reglament secrets` ran without DEMO=0 before 2.0.0. Its backups must
+    still open.
     """
     home = InstallationHome.open(path)
     if home.demonstration and await _has_real_databases(cluster):
@@ -260,7 +309,9 @@ def restore_secrets(backup: BackupFolder, home: Path) -> None:
         (home / name).write_bytes(content)
 
 
-async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, files: dict[str, str], home: Path) -> None:
+async def restore_databases(
+    cluster: PostgresCluster, backup: BackupFolder, files: dict[str, str], home: Path, *, as_copy: bool = False
+) -> RestorationState:
     """Create the databases of `home` from the dumps. Raises BackupOrRestoreError, and then leaves no database."""
     _require_same_database_prefix(backup, cluster)
     tools = await PostgresTools.choose_and_warn(cluster)
@@ -282,11 +333,13 @@ async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, file
                 cluster.database_name_prefix + service,
             )
         await reapply_personal_data_erasures(cluster)
+        state = await record_restoration(cluster, "copy" if as_copy else "unconfirmed")
         await record_backup_completed(
             cluster, backup.read_description().taken_at, is_encrypted=bool(backup.secret_keys)
         )
         if isinstance(cluster, Settings):
             await claim_databases_for_installation(home, cluster)
+    return state
 
 
 def _require_same_database_prefix(backup: BackupFolder, cluster: PostgresCluster) -> None:
@@ -337,7 +390,8 @@ def _resolve_empty_data_folder(home: Path) -> Path:
 
 
 def require_recent_backup(backup: BackupFolder, now: datetime, *, is_known_real: bool = False) -> None:
-    """Raise BackupOrRestoreError if the backup of the key vault is older than the limit in `backup.yaml`.
+    """Raise BackupOrRestoreError if the backup of the key vault is older than the limit in `backup.yaml`,
+    and the operator has not confirmed its age.
 
     An old backup may hold the encryption keys of people whose data has since been erased. A demo's backup never
     expires, because its people are fictional.
@@ -347,5 +401,8 @@ def require_recent_backup(backup: BackupFolder, now: datetime, *, is_known_real:
         return
     days = load_bundled_yaml(Path(__file__).parent / "backup.yaml")["vault_days"]["value"]
     age = now - taken_at
-    if age > timedelta(days=days):
-        raise BackupOrRestoreError(f"the vault's backup is {age.days} days old; the limit is {days} days")
+    if age > timedelta(days=days) and age.days > backup.confirmed_age_days:
+        raise BackupOrRestoreError(
+            f"the backup is {age.days} days old, so it may bring back people whose data has been erased since. If you have"
+            f" no newer one, add `--confirm-age {age.days}`, and then repeat every erasure made after {taken_at:%Y-%m-%d}"
+        )

@@ -16,12 +16,14 @@ from reglament.storage.moved_stores import (
     reapply_personal_data_erasures,
     repair_event_store_after_cluster_move,
 )
+from reglament.storage.restoration import record_restoration
 from shared.contracts.topics import SERVICES
 from shared.kernel.migrate import migrate
 from shared.kernel.postgres.connections import open_pool
 from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store.event_store import POOL_SIZE, EventStore
+from shared.kernel.store.restoration import CREATE_RESTORATION_TABLE_SQL
 from shared.kernel.store.revocations import CREATE_REVOCATIONS_TABLE_SQL
 from shared.kernel.store.vault import (
     CREATE_KEYS_TABLE_SQL,
@@ -83,9 +85,9 @@ async def _repair_event_stores_after_cluster_move(cluster: PostgresCluster) -> N
         service: cluster.build_database_dsn(get_database_name(service), get_owner_role(service)) for service in SERVICES
     }
     if any([await is_restored_from_other_postgres_cluster(dsn) for dsn in owners.values()]):
-        await reapply_personal_data_erasures(
-            cluster
-        )  # Do this first: once the stores are adopted, this branch never runs again.
+        # Do these first: once the stores are adopted, this branch never runs again.
+        await reapply_personal_data_erasures(cluster)
+        await record_restoration(cluster, "unconfirmed")
         for service, dsn in owners.items():
             await repair_event_store_after_cluster_move(dsn, cluster.database_name_prefix + service)
         log("logs-began-anew")
@@ -101,7 +103,9 @@ async def open_encryption_key_vault(cluster: PostgresCluster, service: str) -> K
     A service that has no access to the keys gets a stand-in that reads only the revocation list.
     """
     pool = await _open_small_connection_pool(cluster.build_database_dsn(get_database_name("vault"), service))
-    return KeyVault(pool) if service in KEY_VAULT_PRIVILEGES_BY_SERVICE else DisabledKeyVault(pool)
+    vault = KeyVault(pool) if service in KEY_VAULT_PRIVILEGES_BY_SERVICE else DisabledKeyVault(pool)
+    await vault.restoration.read_state()
+    return vault
 
 
 async def open_demo_clock(cluster: PostgresCluster) -> DemonstrationClock:
@@ -124,6 +128,7 @@ async def _prepare_key_vault_database(cluster: PostgresCluster) -> None:
         if await connection.fetchval(HAS_KEY_COLUMN_STATISTICS_SQL):
             await connection.execute(DISABLE_KEY_COLUMN_STATISTICS_SQL)
         await connection.execute(CREATE_REVOCATIONS_TABLE_SQL)
+        await connection.execute(CREATE_RESTORATION_TABLE_SQL)
         for service in SERVICES:
             role = cluster.database_name_prefix + service
             await connection.execute(
@@ -131,6 +136,7 @@ async def _prepare_key_vault_database(cluster: PostgresCluster) -> None:
             )
             privileges = KEY_VAULT_PRIVILEGES_BY_SERVICE.get(service)
             await connection.execute(f"grant {privileges or 'select'} on revocations to {role}")
+            await connection.execute(f"grant select on restoration to {role}")
             if privileges:
                 await connection.execute(f"grant {privileges} on keys to {role}")
 

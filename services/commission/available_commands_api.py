@@ -38,7 +38,7 @@ from shared.web.available_commands.hearing import adapt_commands_to_hearing, has
 from shared.web.available_commands.schemas import AvailableCommandResponse, format_confirmation_values
 from shared.web.available_commands.selection import SelectedCommands
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
-from shared.web.documents import is_demo_installation
+from shared.web.documents import issues_specimens
 from shared.web.language import RequestLanguage, negotiate_language
 from shared.web.read_your_writes import ReadYourWrites
 
@@ -61,7 +61,7 @@ async def list_application_commands(
     work = await begin_unit_of_work_for_reading(request, caller)
     await work.prefetch_events([str(application)], list_streams_of_application(application))
     case = await load_case(work, application)
-    offers = await offer_application_commands(work, case, caller, language, is_specimen=is_demo_installation(request))
+    offers = await offer_application_commands(work, case, caller, language, is_specimen=issues_specimens(request))
     offers = await adapt_commands_to_hearing(
         work, case, caller, offers, build_announce_refusal_commands(case), language
     )

@@ -44,7 +44,7 @@ from shared.web.documents import (
     DocumentListScope,
     PrintableDocumentListItem,
     build_document_list_item,
-    is_demo_installation,
+    issues_specimens,
 )
 from shared.web.documents_by_code import (
     ContractClosedWithoutSigning,
@@ -174,7 +174,7 @@ async def _find_contract_by_verification_code(
         raise ContractClosedWithoutSigning
     if not contract.in_force:
         raise DocumentNotYetSignedOrIssued
-    return await build_printable_contract(work, contract, is_demo_installation(request))
+    return await build_printable_contract(work, contract, issues_specimens(request))
 
 
 async def _find_protocol_by_verification_code(
@@ -202,7 +202,7 @@ async def _find_result_by_verification_code(
     require_latest_document_version(version_number, [case.calendar.to_local_date(at) for at in result.prepared_at])
     if not result.channel:
         raise DocumentNotYetSignedOrIssued
-    return await build_printable_result_document(work, case, result, paper, is_demo_installation(request))
+    return await build_printable_result_document(work, case, result, paper, issues_specimens(request))
 
 
 async def _find_decision_by_verification_code(
@@ -215,7 +215,7 @@ async def _find_decision_by_verification_code(
     )
     if not is_decision_visible_to_applicant(case):
         raise DocumentNotYetSignedOrIssued
-    return await build_printable_decision(work, case, is_demo_installation(request))
+    return await build_printable_decision(work, case, issues_specimens(request))
 
 
 DOCUMENT_FINDERS_BY_KIND: dict[str, DocumentFinder] = {

@@ -34,7 +34,7 @@ from shared.web.documents import (
     PDF_ROUTE_OPTIONS,
     PrintableDocumentListItem,
     build_document_list_item,
-    is_demo_installation,
+    issues_specimens,
     serve_pdf_with_verification_code,
 )
 from shared.web.documents_by_code import DocumentFinder, load_case_and_log_anonymous_access
@@ -63,7 +63,7 @@ async def download_conclusion(
     if not readable.are_signed:
         raise ExpertsWithheld
     version = readable.get_version(position)
-    specimen = is_demo_installation(request)
+    specimen = issues_specimens(request)
     document = await build_signed_conclusion(work, case, version.examination, version.conclusion, specimen)
     return await serve_pdf_with_verification_code(request, document, version.build_location(CONCLUSION_DOCUMENT_KIND))
 
@@ -74,7 +74,7 @@ async def download_conclusion_copy(
 ) -> Response:
     _, case, readable = await _open_conclusions(request, application, caller)
     version = readable.get_version(position)
-    document = build_conclusion_copy(case, version.examination, version.conclusion, is_demo_installation(request))
+    document = build_conclusion_copy(case, version.examination, version.conclusion, issues_specimens(request))
     return await serve_pdf_with_verification_code(request, document, version.build_location(COPY_LOCATION_KIND))
 
 
@@ -118,12 +118,12 @@ async def _load_version_to_verify(
 
 async def _find_signed_conclusion(request: Request, work: UnitOfWork, _: int | None, *location: str) -> PdfDocument:
     found = await _load_version_to_verify(request, work, *location)
-    return await build_signed_conclusion(work, *found, is_demo_installation(request))
+    return await build_signed_conclusion(work, *found, issues_specimens(request))
 
 
 async def _find_conclusion_copy(request: Request, work: UnitOfWork, _: int | None, *location: str) -> PdfDocument:
     found = await _load_version_to_verify(request, work, *location)
-    return build_conclusion_copy(*found, is_demo_installation(request))
+    return build_conclusion_copy(*found, issues_specimens(request))
 
 
 DOCUMENT_FINDERS_BY_KIND: dict[str, DocumentFinder] = {

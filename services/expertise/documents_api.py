@@ -33,7 +33,7 @@ from shared.web.documents import (
     DocumentListScope,
     PrintableDocumentListItem,
     build_document_list_item,
-    is_demo_installation,
+    issues_specimens,
     serve_pdf_with_verification_code,
 )
 from shared.web.documents_by_code import DocumentFinder, load_case_and_log_anonymous_access
@@ -125,7 +125,7 @@ async def _build_printable_report(request: Request, work: UnitOfWork, case: Case
     _, step_definition = case.procedure.steps[step]
     results = filed.outcome, version.findings.text, version.income
     return build_report_document(
-        case, step_definition, *results, official, version.happened_at, is_demo_installation(request)
+        case, step_definition, *results, official, version.happened_at, issues_specimens(request)
     )
 
 
@@ -152,7 +152,7 @@ async def _build_printable_inquiry_letter(request: Request, work: UnitOfWork, ca
     letters = await load_inquiry_letters(work, case)
     if not 1 <= position <= len(letters):
         raise NotFound
-    return await build_inquiry_letter_pdf(work, case, letters[position - 1], position, is_demo_installation(request))
+    return await build_inquiry_letter_pdf(work, case, letters[position - 1], position, issues_specimens(request))
 
 
 async def _load_letter_pdf_for_public_verification(

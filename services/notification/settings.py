@@ -9,12 +9,13 @@ from email.headerregistry import HeaderRegistry
 from ipaddress import ip_address
 from pathlib import Path
 
-from pydantic import BaseModel, ConfigDict, Field, FilePath, field_validator, model_validator
+from pydantic import BaseModel, ConfigDict, Field, FilePath, field_validator
 from pydantic_core import PydanticCustomError
 
 from shared.address import PUBLIC_URL_PATTERN
 from shared.environment import ConfigurationError, is_http_url, load_settings
 from shared.paths import is_present
+from shared.tls import is_other_machine, is_unprotected_url
 
 HOST_NAME_PATTERN = re.compile(rb"[\w.-]+")
 INVALID_CREDENTIAL_CHARACTER_PATTERN = re.compile("[\0\ud800-\udfff]")
@@ -26,8 +27,8 @@ VISIBLE_ASCII_PATTERN = re.compile("[!-~]*")
 class MailSettings(BaseModel):
     """The SMTP server that e-mails are sent through. `sender` is their From address.
 
-    `tls` encrypts the connection from the start. `starttls` upgrades it after the server's greeting. `ca` holds the
-    certificates that verify the server, in place of the system's. Settings that can never work are refused.
+    `tls` encrypts the connection from the start. `ca` holds the certificates that verify the server, in place of the
+    system's. Settings that can never work are refused.
     """
 
     model_config = ConfigDict(frozen=True, hide_input_in_errors=True)
@@ -36,7 +37,6 @@ class MailSettings(BaseModel):
     port: int = Field(25, gt=0, lt=65536)
     sender: str = "reglament@localhost"
     tls: bool = False
-    starttls: bool = False
     ca: FilePath | None = None
     user: str = ""
     password: str = Field("", repr=False)
@@ -74,22 +74,10 @@ class MailSettings(BaseModel):
             raise PydanticCustomError("credential", "write it in UTF-8, without a NUL character")
         return text
 
-    @model_validator(mode="after")
-    def _require_consistent_settings(self) -> MailSettings:
-        """Raise ConfigurationError if the SMTP settings contradict each other.
-
-        Pydantic does not wrap this exception in a field error, which suits a fault that spans several variables.
-        """
-        is_encrypted = self.tls or self.starttls
-        if self.tls and self.starttls:
-            raise ConfigurationError("set only one of SMTP_TLS (usually port 465) and SMTP_STARTTLS (usually port 587)")
-        if self.user and not is_encrypted:
-            raise ConfigurationError(
-                "SMTP_USER needs SMTP_TLS=1 or SMTP_STARTTLS=1: the password must not be sent unencrypted"
-            )
-        if self.ca and not is_encrypted:
-            raise ConfigurationError("SMTP_CA needs SMTP_TLS=1 or SMTP_STARTTLS=1: otherwise nothing is encrypted")
-        return self
+    @property
+    def needs_starttls(self) -> bool:
+        """Only a relay on this machine that takes no password may be used unencrypted."""
+        return not self.tls and bool(is_other_machine(self.host) or self.user or self.ca)
 
     @classmethod
     def from_environment(cls, environment: Mapping[str, str] = os.environ) -> MailSettings | None:
@@ -103,8 +91,8 @@ class MailSettings(BaseModel):
         return load_settings(cls, environment, "SMTP_", password=_read_password_file(environment, "smtp-password"))
 
 
-def check_mail_settings(environment: Mapping[str, str] = os.environ) -> None:
-    """Raise ConfigurationError if e-mail is enabled but could never be sent.
+def check_mail_settings(environment: Mapping[str, str] = os.environ) -> MailSettings | None:
+    """Return the settings, or raise ConfigurationError if e-mail is enabled but could never be sent.
 
     Call this only in a process that sends e-mail, because other processes are not given the SMTP password.
     """
@@ -113,6 +101,7 @@ def check_mail_settings(environment: Mapping[str, str] = os.environ) -> None:
         raise ConfigurationError(
             "SMTP_USER needs a password: in SMTP_PASSWORD for `reglament run`, or else in the secret smtp-password"
         )
+    return settings
 
 
 class SmsSettings(BaseModel):
@@ -157,6 +146,13 @@ class SmsSettings(BaseModel):
             hint = "write where the gateway reaches Reglament, such as http://127.0.0.1:8000; the default is ADDRESS"
             raise PydanticCustomError("address", hint)
         return address
+
+    @field_validator("url", "report_address")
+    @classmethod
+    def _require_tls_between_machines(cls, url: str) -> str:
+        if is_unprotected_url(url):
+            raise PydanticCustomError("tls", "write https://, because only this machine may be reached unencrypted")
+        return url
 
     @classmethod
     def from_environment(cls, environment: Mapping[str, str] = os.environ) -> SmsSettings | None:

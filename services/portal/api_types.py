@@ -2662,6 +2662,7 @@ class RemediesResponse(TypedDict):
 @final
 class ComplaintsSummaryResponse(TypedDict):
     registered: int
+    unregistered: int
     last_days: dict[str, str]
 
 
@@ -2768,8 +2769,17 @@ class ComplaintResponse(TypedDict):
 
 
 @final
+class UnregisteredComplaintResponse(TypedDict):
+    id: str
+    text: str | None
+    received_at: str
+    refusal: str | None
+
+
+@final
 class ComplaintsResponse(TypedDict):
     items: list[ComplaintResponse]
+    unregistered: list[UnregisteredComplaintResponse]
 
 
 @final
@@ -4318,6 +4328,11 @@ class ActionReportResponse(TypedDict):
 
 
 @final
+class RestorationResponse(TypedDict):
+    state: Literal["unconfirmed", "copy"] | None
+
+
+@final
 class LoginSessionListItem(TypedDict):
     id: str
     since: str
@@ -5756,6 +5771,8 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/intake/v1/register/report"], /, *, to: QueryValue = None, by: QueryValue = None, provider: QueryValue = None, procedure: QueryValue = None, unit: QueryValue = None, step: QueryValue = None, executor: QueryValue = None, holder: QueryValue = None, outcome: QueryValue = None, late: QueryValue = None, unanswered: QueryValue = None, channel: QueryValue = None, hearing: QueryValue = None, anew: QueryValue = None, revoked: QueryValue = None, after: QueryValue = None, **reserved_words: QueryValue) -> RegisterReportResponse: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/register/report/actions/{act}/{procedure}"], /, *, act: PathValue, procedure: PathValue, provider: QueryValue = None, sample: QueryValue = None, after: QueryValue = None) -> ActionReportResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/intake/v1/restoration"], /) -> RestorationResponse: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/sessions"], /) -> list[LoginSessionListItem]: ...
         @overload

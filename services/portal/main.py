@@ -25,6 +25,7 @@ from services.portal.cases.people import beneficiaries_page, download_beneficiar
 from services.portal.command import download_document_to_sign, download_table_template
 from services.portal.command_sending import command_form_page
 from services.portal.cookies import HostCookiesMiddleware
+from services.portal.copy_mark import detect_copy
 from services.portal.demonstration import examples, playback, stories
 from services.portal.demonstration.access import detect_demo_installation
 from services.portal.evaluation import pages as evaluation
@@ -188,16 +189,22 @@ def _build_route(path: str, page: PageHandler, methods: tuple[str, ...]) -> Rout
     return Route(path, handle_with_metered_upload, methods=methods or ("GET",))
 
 
+async def _prepare_visit(visit: PortalRequestContext) -> None:
+    request = visit.request
+    if request.method == "POST" and _is_cross_site(request):
+        raise ForgedForm
+    if any(URL_SYNTAX_PATTERN.search(str(value)) for value in request.path_params.values()):
+        raise ApiError(404, {})
+    await renew_session(visit)
+    await detect_demo_installation(visit)
+    await detect_copy(visit)
+
+
 def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> Callable[[Request], Awaitable[Response]]:
     async def handle_page_request(request: Request) -> Response:
         visit = PortalRequestContext.from_request(request)
         try:
-            if request.method == "POST" and _is_cross_site(request):
-                raise ForgedForm
-            if any(URL_SYNTAX_PATTERN.search(str(value)) for value in request.path_params.values()):
-                raise ApiError(404, {})
-            await renew_session(visit)
-            await detect_demo_installation(visit)
+            await _prepare_visit(visit)
             response = await refuse_oversized_form(visit, limit) or await _serve_page(visit, page, limit)
         except ApiError as problem:
             if page is log_out:  # The API is down, but the next user of this browser must not inherit the session.

@@ -220,6 +220,10 @@ class PortalRequestContext:
         return getattr(self.request.app.state, "demonstration", False)
 
     @property
+    def is_copy(self) -> bool:
+        return getattr(self.request.app.state, "is_copy", False)
+
+    @property
     def flash_message(self) -> str | None:
         """The confirmation message for the action that the user took on the previous page.
 

@@ -78,7 +78,7 @@ class DocumentToStore(NamedTuple):
 class DocumentIssuer:
     """Renders, stores and signs the documents that a command issues, before the command writes anything.
 
-    `pen` verifies and records the digital signature sent with the command. `specimens` is true in a demonstration,
+    `pen` verifies and records the digital signature sent with the command. `specimens` is true in a demo or a copy,
     where documents are marked as samples.
     """
 

@@ -47,7 +47,7 @@ class PdfDocument:
     - `kind`: selects the template.
     - `values`: the values that fill the template.
     - `issued_on`: the official date of issue.
-    - `specimen`: marks every page as a demonstration.
+    - `specimen`: marks every page as a sample.
     - `code`: the printed code for looking the document up online.
     - `signed_text`: the text that people sign, if that text refers to this document.
     - `templates`: the templates published with the legal act, by path.

@@ -56,7 +56,7 @@ class _ResultDocumentPublisher:
             raise EventDependencyMissing(case.subject)
         if case.is_erased or await work.load_events(str(order.files)):
             return
-        documents = await self.load_documents(work, case, self.node.document_secret, self.node.is_demonstration)
+        documents = await self.load_documents(work, case, self.node.document_secret, self.node.issues_specimens)
         files = {d.kind: await self._build_result_pdf(work, d, location) for location, d in documents.items()}
         for part in _split_files_into_events(work, case, files):
             work.record_integration_event(str(order.files), part)

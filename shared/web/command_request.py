@@ -24,7 +24,7 @@ from shared.refusal import Refused
 from shared.web.access import allow_roles
 from shared.web.command_execution import CommandAcceptedResponse, build_event_actor, execute_command, get_service_node
 from shared.web.commands import ActorContext
-from shared.web.documents import is_demo_installation
+from shared.web.documents import issues_specimens
 from shared.web.etag import ExpectedVersions
 from shared.web.idempotency import (
     DRY_RUN_HEADER,
@@ -119,7 +119,7 @@ class CommandRequest:
         caller = self.actor_context.caller
         return DocumentIssuer(
             CommandSignatureRecorder(state.notary, state.secret, caller.holder, signing_mode, bool(caller.portal)),
-            is_demo_installation(self.request),
+            issues_specimens(self.request),
         )
 
     @property

@@ -126,6 +126,5 @@ async def _record_document_issued(work: UnitOfWork, digest: str, location: str) 
     return ""
 
 
-def is_demo_installation(request: Request) -> bool:
-    """Return True for a demo installation, whose documents are marked as specimens."""
-    return get_service_node(request).is_demonstration
+def issues_specimens(request: Request) -> bool:
+    return get_service_node(request).issues_specimens

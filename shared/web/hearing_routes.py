@@ -65,7 +65,7 @@ from shared.web.documents import (
     PDF_ROUTE_OPTIONS,
     PrintableDocumentListItem,
     build_document_list_item,
-    is_demo_installation,
+    issues_specimens,
     serve_pdf_with_verification_code,
 )
 from shared.web.documents_by_code import load_case_and_log_anonymous_access
@@ -256,4 +256,4 @@ async def _load_preliminary_decision_document(
     request: Request, work: UnitOfWork, case: Case, event: CaseEvent, intent: RefusalIntended
 ) -> PdfDocument:
     official = None if intent.sitting else await load_official_name(work, event.author)
-    return build_preliminary_decision(case, intent, official, is_demo_installation(request))
+    return build_preliminary_decision(case, intent, official, issues_specimens(request))

@@ -170,6 +170,7 @@ intake:
   POST /procedures/{act}/{procedure}/amendments: operator
 
   GET /backups: overseers
+  GET /restoration: public
   GET /new-year/{year}: head* operator
   GET /calendars/{name}/years/{year}: head* operator
   POST /calendars/{name}/amendments: operator

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from deploy.kafka.agencies import find_event_types_published_unencrypted, load_agencies, read_agency_passwords
+from deploy.kafka.agencies import load_agencies, read_agency_passwords
 from reglament.requirements_check import check_requirements
 from shared.operator_files import InvalidRegulation
 
@@ -57,21 +57,17 @@ def test_error_in_agencies_file_is_reported_with_its_location(path: Path, text: 
     assert said in str(raised.value)
 
 
-def test_check_warns_about_a_granted_topic_with_sensitive_fields(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_check_fails_for_a_granted_topic_with_sensitive_fields(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path.write_text("- {name: taxes, topics: [ApplicationDetermined, ApplicationRegistered, ContractSigned]}")
     monkeypatch.setenv("REGLAMENT_AGENCIES", str(path))
-    [warning] = [need for need in asyncio.run(check_requirements(path.parent)) if "agencies" in need.says]
-    assert (warning.name, warning.met, warning.warning) == ("topic ApplicationDetermined", True, True)
-    assert "taxes" in warning.says
+    [line] = [need for need in asyncio.run(check_requirements(path.parent)) if "agencies" in need.says]
+    assert (line.name, line.met) == ("topic ApplicationDetermined", False)
+    assert "taxes" in line.says
 
 
-def test_moving_an_agency_to_its_feed_encrypts_its_former_topic(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("REGLAMENT_AGENCIES", str(path))
+def test_agency_can_read_its_feed_beside_its_former_topic(path: Path) -> None:
     path.write_text("- {name: taxes, feed: true, topics: [ApplicationDetermined]}")
-    assert load_agencies() == {"taxes": ("ApplicationDetermined", "agency.taxes")}
-    assert [event.__name__ for event in find_event_types_published_unencrypted()] == ["ApplicationDetermined"]
-    path.write_text("- {name: taxes, feed: true}")
-    assert (load_agencies(), find_event_types_published_unencrypted()) == ({"taxes": ("agency.taxes",)}, set())
+    assert load_agencies(path) == {"taxes": ("ApplicationDetermined", "agency.taxes")}
 
 
 class TestPasswordFile:

@@ -313,17 +313,20 @@ class TestSettings:
         with pytest.raises(ConfigurationError, match="SMTP_PORT: "):
             MailSettings.from_environment({"SMTP_HOST": "mail", "SMTP_PORT": "abc"})
 
-    def test_smtp_login_requires_encryption(self) -> None:
-        with pytest.raises(ConfigurationError, match="SMTP_STARTTLS=1"):
-            MailSettings.from_environment({"SMTP_HOST": "mail", "SMTP_USER": "cabinet", "SMTP_PASSWORD": "open sesame"})
+    async def test_password_never_goes_to_a_server_without_tls(self) -> None:
+        async with FakeSmtpServer().open() as server:
+            with pytest.raises(MailServerUnavailable, match="SMTPNotSupportedError"):
+                await SmtpConnection.connect(
+                    MailSettings(host="127.0.0.1", port=server.port, user="cabinet", password="sesame")
+                )
 
     def test_empty_smtp_host_disables_email(self) -> None:
         assert MailSettings.from_environment({"SMTP_HOST": "", "SMTP_PORT": "25"}) is None
 
     def test_smtp_password_can_come_from_the_secrets_folder(self, tmp_path: Path) -> None:
         (tmp_path / "smtp-password").write_text("open sesame\n")
-        settings = MailSettings.from_environment({"SMTP_HOST": "mail", "SMTP_STARTTLS": "1", "SECRETS": str(tmp_path)})
-        assert settings == MailSettings(host="mail", starttls=True, password="open sesame")
+        settings = MailSettings.from_environment({"SMTP_HOST": "mail", "SECRETS": str(tmp_path)})
+        assert settings == MailSettings(host="mail", password="open sesame")
 
     def test_missing_password_file_is_not_an_error(self, tmp_path: Path) -> None:
         settings = MailSettings.from_environment({"SMTP_HOST": "mail", "SECRETS": str(tmp_path)})

@@ -75,7 +75,6 @@ async def test_failed_login_names_its_reason(
             ({"SMTP_SENDER": sender}, "SMTP_SENDER: ")
             for sender in ("grants", "a@", "a@b..kz", "a,b@c.kz", "a@b.kz;", "Гранты <a@b.kz>", "a@[", "\udcff@b.kz")
         ),
-        ({"SMTP_STARTTLS": "1"}, "only one of SMTP_TLS"),
         ({"SMTP_CA": "no-such.pem"}, "SMTP_CA: there is no such file"),
         ({"SMTP_CA": __file__}, "SMTP_CA: .* PEM"),
         ({"SMTP_USER": "grants"}, "needs a password"),
@@ -93,10 +92,9 @@ def test_unusual_setting_that_can_work_is_accepted(host: str, sender: str) -> No
     check_mail_settings({"SMTP_HOST": host, "SMTP_SENDER": sender})
 
 
-def test_authority_without_encryption_is_refused(tmp_path: Path) -> None:
+def test_authority_makes_a_local_server_use_tls(tmp_path: Path) -> None:
     create_home_made_ca(tmp_path)
-    with pytest.raises(ConfigurationError, match="SMTP_CA needs"):
-        check_mail_settings({"SMTP_HOST": "mail", "SMTP_CA": str(tmp_path / "ca.pem")})
+    assert check_mail_settings({"SMTP_HOST": "127.0.0.1", "SMTP_CA": str(tmp_path / "ca.pem")}).needs_starttls
 
 
 def test_password_file_in_another_encoding_is_refused(tmp_path: Path) -> None:

@@ -34,6 +34,7 @@ HEALTHY_SYSTEM_RESPONSES = {
     "commands": [],
     "agencies": [],
     "backups": {"last": None},
+    "restoration": {"state": None},
 }
 NAMES = dict.fromkeys(("kk", "ru", "en"), "Абай")
 

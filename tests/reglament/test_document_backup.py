@@ -32,6 +32,7 @@ from reglament.storage.home import InstallationHome
 from reglament.storage.postgres_tools import PostgresTools
 from shared import progress
 from shared.kernel.store.documents import DELETE_ALL_DOCUMENTS_OF_PERSON_SQL
+from tests.reglament.old_backups import unencrypted_backups_as_before_2_0  # noqa: F401
 from tests.support.cli import run_forked, run_reglament
 from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.stores import run_postgres_without_fsync

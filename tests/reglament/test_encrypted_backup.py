@@ -23,6 +23,7 @@ from reglament.storage.home import InstallationHome
 from reglament.storage.postgres_tools import PostgresTools
 from reglament.storage.restore import restore_full_backup, restore_service
 from shared.contracts.services import SERVICES
+from tests.reglament.old_backups import unencrypted_backups_as_before_2_0  # noqa: F401
 from tests.support.stores import run_postgres_without_fsync
 
 AGE_HEADER = b"age-encryption.org/v1\n"

@@ -29,6 +29,7 @@ from reglament.storage.external_postgres import (
 from reglament.storage.home import InstallationHome
 from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.restore import restore_full_backup, restore_keys, restore_service
+from tests.reglament.old_backups import unencrypted_backups_as_before_2_0  # noqa: F401
 from tests.support.stores import run_postgres_without_fsync
 
 PASSWORD = "p@ss/word"

@@ -24,6 +24,7 @@ from reglament.storage.home import InstallationHome, WrongInstallationKind
 from reglament.storage.installation_kind import read_stored_kind
 from reglament.storage.restore import restore_full_backup, restore_service
 from shared.environment import ConfigurationError
+from tests.reglament.old_backups import unencrypted_backups_as_before_2_0  # noqa: F401
 
 REAL, DEMO = False, True
 REFUSAL = {REAL: "to a real installation.*Set DEMO=0", DEMO: "to a demo.*Set DEMO=1"}
@@ -212,7 +213,9 @@ async def test_demos_databases_are_not_backed_up_as_real(deployment, tmp_path):
     assert not (tmp_path / "backup").exists()
 
 
-@pytest.mark.parametrize(("demo", "kind"), [("0", REAL), ("false", REAL), ("off", REAL), ("", DEMO), (None, DEMO)])
+@pytest.mark.parametrize(
+    ("demo", "kind"), [("0", REAL), ("false", REAL), ("off", REAL), ("", REAL), (None, REAL), ("1", DEMO)]
+)
 def test_home_gets_the_kind_that_compose_would_start(tmp_path, demo, kind):
     assert run_secrets_command(tmp_path, demo).exit_code == 0
     assert InstallationHome.open(tmp_path).demonstration is kind

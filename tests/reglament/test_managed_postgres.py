@@ -17,6 +17,7 @@ from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.restore import restore_full_backup
 from shared.contracts.services import SERVICES
 from shared.kernel.store.event_store import START_POSITION
+from tests.reglament.old_backups import unencrypted_backups_as_before_2_0  # noqa: F401
 from tests.support.certificates import create_self_signed_certificate
 from tests.support.postgres_proxy import PostgresProxy, run_proxy
 
@@ -120,7 +121,11 @@ async def test_backup_and_restore_work_on_a_managed_server(
     for name in stores.DATABASES:
         await admin.execute(f"drop database grants_{get_database_name(name)} with (force)")
     await admin.close()
-    assert await restore_full_backup(tmp_path / "anew", tmp_path / "kept") == [*SERVICES, "vault", "demonstration"]
+    assert (await restore_full_backup(tmp_path / "anew", tmp_path / "kept")).databases == [
+        *SERVICES,
+        "vault",
+        "demonstration",
+    ]
     store = await stores.open_event_store(settings, "intake")
     assert await store.read_events_after_position(START_POSITION) == []
     await store.close()

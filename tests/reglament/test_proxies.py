@@ -76,7 +76,7 @@ async def test_spans_use_the_proxy_only_for_https_to_another_machine(
 ) -> None:
     monkeypatch.setattr(span_sender, "SEND_TIMEOUT_SECONDS", TEST_TIMEOUT_SECONDS)
     monkeypatch.setattr(span_sender, "SEND_INTERVAL_SECONDS", 0.01)
-    monkeypatch.setattr("shared.proxy._is_loopback", lambda _: is_local)
+    monkeypatch.setattr("shared.proxy.is_loopback", lambda _: is_local)
     at_proxy, at_collector = list[bytes](), list[bytes]()
     async with recording_proxy(at_proxy) as proxy, recording_proxy(at_collector) as collector:
         monkeypatch.setenv("ALL_PROXY", proxy)

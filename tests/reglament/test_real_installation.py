@@ -223,3 +223,9 @@ class TestExampleAct:
             own = await operator.get("/procedures/abai-2026/hardship")
         assert (own["short"]["en"], own["act"]["example"]) == ("Help in hardship", False)
         assert not re.findall("invented|Ulgi", json.dumps(own))
+
+
+def test_backup_of_real_data_must_be_encrypted(installation: SystemProcess, tmp_path: Path) -> None:
+    for options in ([], ["--service", "intake"], ["--keep", "2"]):
+        result = run_reglament("backup", tmp_path, *options, REGLAMENT_HOME=installation.home)
+        assert (result.returncode, "--encrypt-to" in result.stderr, list(tmp_path.iterdir())) == (2, True, [])

@@ -168,7 +168,7 @@ def test_every_compose_variable_that_is_set_reaches_the_local_processes(
     environments = str([COMPOSE_SERVICES[name]["environment"] for name in load_compose_services({})])
     variable_names = {
         name for name in re.findall(r"\$\{([A-Z0-9_]+)", environments) if not name.endswith("_API_URLS")
-    } - {"DEMO", "NO_PROXY", "SUBNET_PREFIX"}
+    } - {"CONTAINER_HOSTS", "DEMO", "NO_PROXY", "SUBNET_PREFIX"}
     for name in variable_names:
         monkeypatch.setenv(name, f"set as {name}")
     parsed_services = load_compose_services(

@@ -31,7 +31,7 @@ from shared.refusal import NotFound
 from shared.web.access import allow_roles
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf
+from shared.web.documents import PDF_ROUTE_OPTIONS, issues_specimens, serve_pdf
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
@@ -86,9 +86,9 @@ async def download_notice_letter(request: Request, application: UUID, notice: UU
     await log_data_access(request, caller, [application])
     if found.kind == "stop":
         return await serve_pdf(
-            request, await load_stop_letter(work, case, found.message, is_demo_installation(request)), None
+            request, await load_stop_letter(work, case, found.message, issues_specimens(request)), None
         )
-    letter = build_letter(case, found, is_demo_installation(request))
+    letter = build_letter(case, found, issues_specimens(request))
     if claims_money(found.message):
         letter = await add_how_to_repay(work, case, letter)
     return await serve_pdf(request, letter, None)

@@ -152,7 +152,7 @@ def _open_connection(settings: MailSettings) -> smtplib.SMTP:
         else smtplib.SMTP(settings.host, settings.port, timeout=SMTP_REPLY_TIMEOUT_SECONDS)
     )
     try:
-        if settings.starttls:
+        if settings.needs_starttls:
             connection.starttls(context=_create_tls_context(settings))
         connection.ehlo_or_helo_if_needed()
         if settings.user:

@@ -473,6 +473,15 @@ backup-overdue:
 backup-encrypted: {kk: "шифрланған", ru: "зашифрована", en: "encrypted"}
 backup-unencrypted: {kk: "шифрланбаған", ru: "не зашифрована", en: "not encrypted"}
 backup-none: {kk: "Бірде-бір көшірме тіркелмеген", ru: "Нет сведений ни об одной копии", en: "No backup is recorded"}
+restored: {kk: "Қалпына келтіру", ru: "Восстановление", en: "Restore"}
+restored-unconfirmed:
+  kk: Хаттар, SMS және ведомстволарға арналған оқиғалар жіберілмей тұр
+  ru: Письма, SMS и события для ведомств не отправляются
+  en: E-mail, SMS and agencies' events are held back
+restored-unconfirmed-how:
+  kk: Жүйе сақтық көшірмеден қалпына келтірілді. Бұрынғы жүйені біржола тоқтатып, серверде reglament confirm-restore пәрменін орындаңыз.
+  ru: Система восстановлена из резервной копии. Окончательно остановите прежнюю и выполните на сервере команду reglament confirm-restore.
+  en: This installation was restored from a backup. Stop the original for good, and run reglament confirm-restore on the server.
 backup-none-how:
   kk: Серверде reglament backup пәрменін орындаңыз. Басқа құралдармен жасалған көшірмелер мұнда көрінбейді.
   ru: Выполните на сервере команду reglament backup. Копии, сделанные другими средствами, здесь не видны.

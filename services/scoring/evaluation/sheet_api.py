@@ -41,6 +41,7 @@ from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading
+from shared.web.documents import issues_specimens
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 
@@ -107,7 +108,7 @@ async def download_sheet_part_pdf(
 ) -> Response:
     form = await _load_printable_sheet(request, caller, evaluation, number, lang)
     return _build_download_response(
-        add_system_signature_to_pdf(await asyncio.to_thread(render_pdf, form), request.app.state.secret),
+        await _render_sealed_pdf(request, form),
         "application/pdf",
         f"sheet-{evaluation}.pdf",
     )
@@ -163,7 +164,7 @@ async def download_full_pdf(
 ) -> Response:
     forms = await _load_all_printable_sheet_parts(request, caller, evaluation, lang)
     return _build_download_response(
-        add_system_signature_to_pdf(await asyncio.to_thread(render_pdf, *forms), request.app.state.secret),
+        await _render_sealed_pdf(request, *forms),
         "application/pdf",
         f"whole-sheet-{evaluation}.pdf",
     )
@@ -289,6 +290,11 @@ async def _load_all_printable_sheet_parts(
 async def _load_yearly_total_scores(request: Request, body: UUID, part: str) -> list[YearlyTotalScore]:
     results = await projections.list_approved_yearly_results(get_service_node(request).store.pool, body, part)
     return [YearlyTotalScore(p.period, p.total, p.max) for p in results]
+
+
+async def _render_sealed_pdf(request: Request, *forms: PrintableSheet) -> bytes:
+    pdf = await asyncio.to_thread(render_pdf, *forms, specimen=issues_specimens(request))
+    return add_system_signature_to_pdf(pdf, request.app.state.secret)
 
 
 def _build_download_response(content: bytes, media_type: str, name: str) -> Response:

@@ -23,7 +23,7 @@ MAX_LISTED_ORGANISATIONS = 12
 MAX_LISTED_MISSING_FACTS = 200
 
 
-def render_pdf(*forms: PrintableSheet) -> bytes:
+def render_pdf(*forms: PrintableSheet, specimen: bool = False) -> bytes:
     """Render an evaluation sheet and the explanations of its scores as a PDF. This takes about 30 ms of CPU time.
 
     If several forms are given, they must be parts of one sheet, with the same state body, year and language.
@@ -32,7 +32,8 @@ def render_pdf(*forms: PrintableSheet) -> bytes:
     inputs = {
         "sheet": json.dumps(
             replace_unprintable_characters(_build_template_data(forms, computed_on)), ensure_ascii=False
-        )
+        ),
+        "specimen": json.dumps(specimen),
     }
     compiler = Compiler(_TEMPLATE, font_paths=load_fonts(), ignore_system_fonts=True, sys_inputs=inputs)
     content = compiler.compile(format="pdf", pdf_standards=["a-2a", "ua-1"], timestamp=computed_on)

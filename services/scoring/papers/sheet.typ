@@ -3,7 +3,9 @@
 #let said = sheet.words
 
 #set document(title: said.sheet + ": " + sheet.body + ", " + sheet.period, date: datetime(..sheet.drawn))
-#set page(paper: "a4", margin: (x: 20mm, y: 18mm), numbering: "1 / 1")
+#set page(paper: "a4", margin: (x: 20mm, y: 18mm), numbering: "1 / 1", header: if json(bytes(sys.inputs.specimen)) {
+  align(center, text(size: 8pt, weight: "bold", fill: rgb("#a02020"))[ҮЛГІ · ОБРАЗЕЦ])
+})
 #set text(font: ("Noto Sans", "PT Serif", "DejaVu Sans"), lang: sheet.language, size: 9.5pt)
 #set par(leading: 0.55em)
 #set table(stroke: 0.5pt, inset: 5pt)

@@ -5,7 +5,7 @@ integration events, which are written in the same transaction.
 """
 
 import json
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence, Set
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
@@ -106,7 +106,6 @@ class UnitOfWork:
     - `now`: the time used for legal deadlines. It is read once, at the start.
     - `cause`: the id of the event being handled.
     - `idempotency_key`: the command's key. It is cleared after the check for a duplicate command.
-    - `unencrypted_events`: the integration events whose sensitive fields stay readable, because an agency reads them.
     - `loaded_subjects`: objects built from integration events, such as cases, keyed by id.
     - `read_scope`: what this request's other reads and dry runs have loaded. With it, nothing can be committed.
     - `checks_before_release`: checks that need the loaded cases, and so cannot wait for the end of work in chunks.
@@ -123,7 +122,6 @@ class UnitOfWork:
     correlation: str = ""
     cause: UUID | None = None
     idempotency_key: IdempotencyKey | None = None
-    unencrypted_events: Set[type[PublicFact]] = frozenset()
     loaded_subjects: dict[str, Any] = field(default_factory=dict)
     read_scope: ReadScope | None = None
     pending_rows: list[NewEventRow] = field(default_factory=list)
@@ -570,8 +568,6 @@ class UnitOfWork:
         return registry.names[type(event)], registry.serialize_event(event, context), event.class_version
 
     def _serialize_integration_event(self, subject: str, event: PublicFact) -> str:
-        if type(event) in self.unencrypted_events:
-            return event.model_dump_json(context=self._keys)
         return event.model_dump_json(
             context=EncryptionContext.for_event(event, self._keys, self._get_applicant_of_loaded_case(subject))
         )

@@ -20,6 +20,7 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from shared.contracts.personal import NoKeys
 from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.runtime.read_batching import ReadBatcher
+from shared.kernel.store.restoration import Restoration
 from shared.kernel.store.revocations import RevocationList
 from shared.refusal import DatabaseUnavailable
 
@@ -156,12 +157,13 @@ class KeyVault:
     """Reads, creates and deletes per-person encryption keys.
 
     Database permissions allow only the intake service to create and delete them. The vault's database also holds the
-    list of revoked tokens, `revocations`.
+    list of revoked tokens, `revocations`, and says whether the installation is a restored one, `restoration`.
     """
 
     def __init__(self, pool: DatabaseConnectionPool[asyncpg.Record]) -> None:
         self.pool = pool
         self.revocations = RevocationList(pool)
+        self.restoration = Restoration(pool)
         self._read_batcher = ReadBatcher(self._fetch_encryption_keys_in_batch)
 
     async def load_keys(self, persons: Iterable[UUID]) -> KeyRing:
@@ -222,12 +224,13 @@ class KeyVault:
 class DisabledKeyVault(KeyVault):
     """A key vault without keys, for a service that may not decrypt personal data.
 
-    It cannot encrypt or decrypt. It only provides the list of revoked tokens.
+    It cannot encrypt or decrypt. It only provides the revoked tokens and the state of a restoration.
     """
 
     def __init__(self, pool: DatabaseConnectionPool[asyncpg.Record] | None = None) -> None:
         self._pool = pool
         self.revocations = RevocationList(pool)
+        self.restoration = Restoration(pool)
 
     async def load_keys(self, _: Iterable[UUID]) -> KeyRing:
         return KeyRing({})

@@ -5,7 +5,6 @@ import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 from aiokafka import AIOKafkaConsumer
@@ -14,7 +13,6 @@ from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
-from reglament.service_apps import build_service_node
 from shared.contracts.intake import AnyRegistered
 from shared.contracts.sensitive import DataOwner, EncryptionContext
 from shared.contracts.topics import CASE_SERVICES
@@ -111,21 +109,6 @@ async def assert_applicant_sees_the_secrets(case: ExampleCaseDriver) -> None:
     assert (state["project"]["title"], state["given"]["returned"]) == (TITLE, MONTHLY_SUM)
     assert SECRETS.search(state["given"]["gives"]["what"])
     assert SECRETS.search(state["given"]["stopped"]["title"])
-
-
-async def test_topic_granted_to_an_agency_keeps_its_released_form(
-    installation: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    (tmp_path / "agencies.yaml").write_text("- {name: treasury, topics: [ApplicationDetermined]}")
-    monkeypatch.setenv("REGLAMENT_AGENCIES", str(tmp_path / "agencies.yaml"))
-    node = installation.system.nodes["commission"]
-    restarted = build_service_node("commission", node.store, node.vault, node.clock, installation.system.home.secret)
-    monkeypatch.setattr(node, "unencrypted_events", restarted.unencrypted_events)
-    since = await read_last_positions(installation)
-    await play_stopped_benefit(installation, with_sitting=False)
-    readable = {kind: text for kind, text in await read_stored_events(installation, since) if SECRETS.search(text)}
-    assert list(readable) == ["ApplicationDetermined"]
-    assert "veiled" not in readable["ApplicationDetermined"]
 
 
 @contextmanager

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from reglament.sms_check import check_sms_gateway
+from reglament.messaging_check import check_sms_gateway
 from reglament.storage.home import InstallationHome
 from services.notification.main import build
 from services.notification.settings import check_sms_settings

@@ -43,7 +43,7 @@ from shared.web.command_request import (
     command_request_for_roles,
     log_data_access,
 )
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf_with_verification_code
+from shared.web.documents import PDF_ROUTE_OPTIONS, issues_specimens, serve_pdf_with_verification_code
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/determinations/{application}", tags=["determinations"])
 OfficialCommandRequest = Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)]
@@ -100,7 +100,7 @@ async def download_decision(application: UUID, request: Request, caller: CallerA
     elif not is_decision_visible_to_applicant(case):
         raise NotFound
     location = build_document_location("determination", application, version=len(list_official_decisions(case)))
-    document = await build_printable_decision(work, case, is_demo_installation(request))
+    document = await build_printable_decision(work, case, issues_specimens(request))
     return await serve_pdf_with_verification_code(request, document, location)
 
 

@@ -24,7 +24,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 from shared.texts.amounts import format_money
 from shared.texts.texts import format_month
-from shared.web.documents import is_demo_installation
+from shared.web.documents import issues_specimens
 from shared.web.documents_by_code import load_case_and_log_anonymous_access
 
 RECALCULATION_DOCUMENT_KIND = "recalculation"
@@ -62,7 +62,7 @@ async def load_recalculation_document(request: Request, work: UnitOfWork, case: 
     if not (found := list_signed_recalculations(case)[ordinal - 1 :]):
         raise NotFound
     change, author = found[0]
-    return _build_document(case, change, await load_official_name(work, author), is_demo_installation(request))
+    return _build_document(case, change, await load_official_name(work, author), issues_specimens(request))
 
 
 def _build_document(case: Case, change: BenefitRecalculated, official: str | None, specimen: bool) -> PdfDocument:

@@ -25,7 +25,7 @@ from shared.documents.rendering import PdfDocument
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf_with_verification_code
+from shared.web.documents import PDF_ROUTE_OPTIONS, issues_specimens, serve_pdf_with_verification_code
 from shared.web.etag import format_etag
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/results/{application}", tags=["results"])
@@ -54,7 +54,7 @@ async def download_result_document(
     location = build_document_location("result", application, paper, version=len(result.prepared_at))
     return await serve_pdf_with_verification_code(
         request,
-        await build_printable_result_document(work, case, result, paper, is_demo_installation(request)),
+        await build_printable_result_document(work, case, result, paper, issues_specimens(request)),
         location,
     )
 

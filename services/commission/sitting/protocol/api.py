@@ -43,7 +43,7 @@ from shared.web.commands import PlausibleDatetime, Sha256HexDigest
 from shared.web.documents import (
     PDF_ROUTE_OPTIONS,
     build_pdf_response,
-    is_demo_installation,
+    issues_specimens,
     register_verification_code,
     serve_pdf_with_verification_code,
 )
@@ -131,7 +131,7 @@ async def build_printable_protocol_or_annex(
 
     The caller must have checked read access.
     """
-    protocol, specimen = sitting.drafted_protocol, is_demo_installation(request)
+    protocol, specimen = sitting.drafted_protocol, issues_specimens(request)
     if application is None:
         cases = await load_cases(work, sitting.items.keys())
         document = documents.build_protocol_document(sitting, protocol, body, cases, specimen)

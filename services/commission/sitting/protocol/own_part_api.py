@@ -34,7 +34,7 @@ from shared.procedure.general_law import find_hearing_time_limits
 from shared.refusal import NotFound
 from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf, serve_pdf_with_verification_code
+from shared.web.documents import PDF_ROUTE_OPTIONS, issues_specimens, serve_pdf, serve_pdf_with_verification_code
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/applications/{application}/sittings/{sitting}", tags=["papers"])
 ProtocolExtractReaderCaller = Annotated[
@@ -53,7 +53,7 @@ async def download_protocol_part(
     work, case, loaded = await _load_case_and_sitting_for_reader(request, caller, application, sitting)
     body = await load_deciding_body(work, loaded.body)
     return await serve_pdf(
-        request, build_protocol_extract_for_application(loaded, body, case, is_demo_installation(request)), None
+        request, build_protocol_extract_for_application(loaded, body, case, issues_specimens(request)), None
     )
 
 

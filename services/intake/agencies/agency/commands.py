@@ -1,7 +1,6 @@
 """The request bodies that add and change an agency."""
 
 import re
-from ipaddress import ip_address
 from typing import Annotated, Any
 
 import httpx
@@ -17,6 +16,7 @@ from services.intake.agencies.agency.queries import AGENCY_NAME_PATTERN
 from services.intake.agencies.agency.refusals import InvalidAgencyName, InvalidAgencyUrl
 from shared.contracts.topics import SERVICES
 from shared.identity.agencies import AgencyRight, RegisterQuestion
+from shared.tls import is_loopback
 from shared.web.commands import JOIN_INTO_LINE, STORABLE_TEXT_PATTERN, Command
 from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
@@ -49,18 +49,11 @@ def _validate_url(text: str) -> str:
         host = url.host
     except httpx.InvalidURL, ValueError:
         raise InvalidAgencyUrl from None
-    is_protected = url.scheme == "https" or (url.scheme == "http" and _is_loopback_host(host))
+    is_protected = url.scheme == "https" or (url.scheme == "http" and is_loopback(host))
     is_well_formed = HOST_PATTERN.fullmatch(url.raw_host) and text.isprintable() and not {" ", "#"}.intersection(text)
     if not is_protected or not is_well_formed or url.userinfo or not (url.port is None or 0 < url.port <= MAX_PORT):
         raise InvalidAgencyUrl
     return text
-
-
-def _is_loopback_host(host: str) -> bool:
-    try:
-        return ip_address(host).is_loopback
-    except ValueError:
-        return host == "localhost"
 
 
 def _build_text_constraints(max_length: int) -> StringConstraints:

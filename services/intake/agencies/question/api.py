@@ -17,7 +17,7 @@ from shared.identity.agencies import AGENCIES_API_PREFIX, AgencyRight
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import EventActor
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node
-from shared.web.documents import is_demo_installation
+from shared.web.documents import issues_specimens
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
@@ -54,7 +54,7 @@ async def answer_question(
     """
     require_agency_permission(agency, AgencyRight.ANSWERS)
     issuer = DocumentIssuer(
-        CommandSignatureRecorder(request.app.state.notary, request.app.state.secret), is_demo_installation(request)
+        CommandSignatureRecorder(request.app.state.notary, request.app.state.secret), issues_specimens(request)
     )
     handler = partial(
         handlers.answer_question, agency=agency, application=application, asked=asked, command=command, issuer=issuer

@@ -44,7 +44,7 @@ from shared.web.documents import (
     DocumentVerificationResponse,
     PrintableDocumentListItem,
     build_document_list_item,
-    is_demo_installation,
+    issues_specimens,
     serve_pdf,
     serve_pdf_with_verification_code,
     verify_document,
@@ -150,7 +150,7 @@ async def download_receipt(
 async def download_refusal_document(request: Request, application: UUID, caller: CallerAllowedToReadCases) -> Response:
     case = await load_case_with_access_check(request, application, caller)
     work = await get_service_node(request).begin_unit_of_work()
-    document = await _load_refusal_document(work, case, is_demo_installation(request))
+    document = await _load_refusal_document(work, case, issues_specimens(request))
     return await serve_pdf_with_verification_code(request, document, build_document_location("refusal", application))
 
 
@@ -159,7 +159,7 @@ async def download_correspondence(request: Request, application: UUID, caller: C
     case = await load_case_with_access_check(request, application, caller)
     if not can_act_for_applicant(case, caller, await get_service_node(request).read_clock()):
         require_may_read_case_part(caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case))
-    return await serve_pdf(request, build_correspondence_document(case, is_demo_installation(request)), None)
+    return await serve_pdf(request, build_correspondence_document(case, issues_specimens(request)), None)
 
 
 async def load_signed_application_pdf(request: Request, case: Case) -> PdfDocument:
@@ -169,7 +169,7 @@ async def load_signed_application_pdf(request: Request, case: Case) -> PdfDocume
     signed_application = (await work.load_aggregate(Application, Application.create_id(case.application))).signed
     if signed_application is None:
         raise NotFound
-    return documents.build_signed_application_pdf(case, signed_application, is_demo_installation(request))
+    return documents.build_signed_application_pdf(case, signed_application, issues_specimens(request))
 
 
 async def _load_receipt(request: Request, case: Case, code: OneTimeCodeOnReceipt | None) -> PdfDocument:
@@ -177,7 +177,7 @@ async def _load_receipt(request: Request, case: Case, code: OneTimeCodeOnReceipt
     clerk = await accounts.find_account_holder_name(
         work, await find_author_of_latest_event_of_type(request, case.application, ApplicationRegistered)
     )
-    return documents.build_receipt(case, clerk, code, is_demo_installation(request))
+    return documents.build_receipt(case, clerk, code, issues_specimens(request))
 
 
 async def load_result_email_attachments(
@@ -225,7 +225,7 @@ async def _load_refusal_document_to_verify(
     request: Request, work: UnitOfWork, _: int | None, application: str
 ) -> PdfDocument:
     case = await load_case_and_log_anonymous_access(request, work, application)
-    return await _load_refusal_document(work, case, is_demo_installation(request))
+    return await _load_refusal_document(work, case, issues_specimens(request))
 
 
 VERIFIABLE_DOCUMENT_LOADERS: dict[str, DocumentFinder] = {

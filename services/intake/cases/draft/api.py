@@ -34,7 +34,7 @@ from shared.web.access import allow_roles
 from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node
 from shared.web.command_request import CommandRequest, command_request_for_roles, command_request_without_dry_run
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf
+from shared.web.documents import PDF_ROUTE_OPTIONS, issues_specimens, serve_pdf
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 
@@ -112,7 +112,7 @@ async def download_draft_application(request: Request, draft: UUID, caller: Appl
     return await serve_pdf(
         request,
         await filing.preview_application_form(
-            work, get_installation_secret(request), current_draft, is_demo_installation(request)
+            work, get_installation_secret(request), current_draft, issues_specimens(request)
         ),
         None,
     )

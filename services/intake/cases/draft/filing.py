@@ -30,9 +30,7 @@ from shared.contracts.disclosures import DisclosedPerson
 from shared.documents.codes import derive_document_lookup_code
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
-from shared.eds.command_signer import CommandSignatureRecorder
 from shared.eds.evidence import MAX_OCSP_WAIT
-from shared.eds.notary import SignatureVerifier
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.refusal import NotFound, Refused
@@ -94,9 +92,8 @@ async def store_pending_submission(
     return await save_draft(work, current_draft, handed_in=pending)
 
 
-async def run_submission_retry_loop(node: ServiceNode, secret: bytes, notary: SignatureVerifier) -> None:
+async def run_submission_retry_loop(node: ServiceNode, press: DocumentIssuer) -> None:
     """Run the background loop that retries pending submissions and deletes expired drafts and their scans."""
-    press = DocumentIssuer(CommandSignatureRecorder(notary, secret), node.is_demonstration)
     while True:
         await retry_pending_submissions(node, press)
         await draft_store.delete_expired_drafts(node.store.pool)

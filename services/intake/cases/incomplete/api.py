@@ -39,7 +39,7 @@ from shared.web.command_request import (
     begin_unit_of_work_for_reading,
     log_data_access,
 )
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf_with_verification_code
+from shared.web.documents import PDF_ROUTE_OPTIONS, issues_specimens, serve_pdf_with_verification_code
 from shared.web.documents_by_code import ANONYMOUS_ACCOUNT, READ_ONLY_POST, DocumentFinder
 from shared.web.language import RequestLanguage
 
@@ -114,7 +114,7 @@ async def download_missing_documents_list(
 ) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
     loaded = await _load_incomplete_package_with_access_check(request, work, package, caller)
-    document = await load_pdf_listing_missing_documents(work, loaded, is_demo_installation(request))
+    document = await load_pdf_listing_missing_documents(work, loaded, issues_specimens(request))
     return await serve_pdf_with_verification_code(
         request, document, build_document_location(MISSING_DOCUMENTS_LIST_KIND, package)
     )
@@ -150,7 +150,7 @@ async def _find_document_by_verification_code(
     request: Request, work: UnitOfWork, _: int | None, package: str
 ) -> PdfDocument:
     loaded = await load_incomplete_package(work, UUID(package))
-    document = await load_pdf_listing_missing_documents(work, loaded, is_demo_installation(request))
+    document = await load_pdf_listing_missing_documents(work, loaded, issues_specimens(request))
     route = request.scope["route"].path
     await access_log.record_personal_data_access(work.store.pool, ANONYMOUS_ACCOUNT, [loaded.record.person], route)
     return document

@@ -44,7 +44,7 @@ from shared.web.access import allow_roles
 from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf
+from shared.web.documents import PDF_ROUTE_OPTIONS, issues_specimens, serve_pdf
 from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
 from shared.web.openapi import describe_file_response
@@ -187,7 +187,7 @@ async def print_recipient_letters(
     act_templates = await load_act_document_settings(work, case.edition.act.code)
     return await serve_pdf(
         request,
-        build_recipient_letters(case, act_templates, people, state, is_demo_installation(request)),
+        build_recipient_letters(case, act_templates, people, state, issues_specimens(request)),
         None,
     )
 

@@ -19,7 +19,7 @@ from shared.documents.repayment import add_how_to_repay
 from shared.documents.values import format_date_in_case_time_zone, to_bilingual_text
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import format_time_limit
-from shared.web.documents import is_demo_installation
+from shared.web.documents import issues_specimens
 from shared.web.documents_by_code import load_case_and_log_anonymous_access
 
 
@@ -53,7 +53,7 @@ async def find_demand_by_code(request: Request, work: UnitOfWork, ordinal: int |
 
 async def load_demand_document(request: Request, work: UnitOfWork, case: Case, demand: Demand) -> PdfDocument:
     head = await load_official_name(work, demand.event.author)
-    return _build_document(case, demand.decision, head, is_demo_installation(request))
+    return _build_document(case, demand.decision, head, issues_specimens(request))
 
 
 def _build_document(case: Case, decision: RepaymentDemanded, head: str | None, specimen: bool) -> PdfDocument:

@@ -33,7 +33,7 @@ from shared.refusal import NotFound
 from shared.texts.amounts import format_money
 from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.texts import format_month
-from shared.web.documents import is_demo_installation
+from shared.web.documents import issues_specimens
 from shared.web.documents_by_code import load_case_and_log_anonymous_access
 
 REDUCING_STEP_KIND = "determine"
@@ -73,7 +73,7 @@ async def load_announcement_document(
     official = await load_official_name(work, announcement.author)
     day = case.calendar.to_local_date(intent.happened_at)
     common = build_hearing_values(case, day, intent.object_until) | {"signed": ()}
-    specimen = is_demo_installation(request)
+    specimen = issues_specimens(request)
     if isinstance(intent, DemandIntended):
         values = describe_demand(case, intent, intent.debt, intent.reasons, official, intent.happened_at) | common
         values |= {"basis": cite_act(case, is_preliminary=True)} if intent.basis else {}

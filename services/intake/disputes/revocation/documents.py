@@ -21,7 +21,7 @@ from shared.procedure.display_names import get_participant_title
 from shared.procedure.general_law import find_revocation_rule
 from shared.refusal import NotFound
 from shared.texts.paragraphs import format_paragraph_reference
-from shared.web.documents import is_demo_installation
+from shared.web.documents import issues_specimens
 from shared.web.documents_by_code import load_case_and_log_anonymous_access
 
 
@@ -57,7 +57,7 @@ async def load_revocation_document(request: Request, work: UnitOfWork, case: Cas
     event = revocations[ordinal - 1]
     assert isinstance(event.body, GrantRevoked)
     head = await load_official_name(work, event.author)
-    return _build_document(case, event.body, head, is_demo_installation(request))
+    return _build_document(case, event.body, head, issues_specimens(request))
 
 
 def _build_document(case: Case, revoked: GrantRevoked, head: str | None, specimen: bool) -> PdfDocument:

@@ -35,8 +35,8 @@ from shared.identity.digests import derive_one_time_code
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.store.lookups import find_application_numbers
 from shared.pagination import Cursor, Page, PageSize
+from shared.web.command_execution import get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
-from shared.web.documents import is_demo_installation
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
@@ -54,7 +54,7 @@ async def list_staff_positions(
     # A procedure's last edition in force counts, or else its last future one.
     edition_by_procedure = {edition.code: edition for edition in (*unexpired, *in_force)}
     editions = [edition_by_procedure[code] for code in sorted(edition_by_procedure)]
-    if is_demo_installation(request):
+    if get_service_node(request).is_demonstration:
         # A demonstration publishes the example act by itself, and brings the people for it.
         editions = [edition for edition in editions if not edition.act.is_only_for_copying]
     required_posts, scope_titles = list_required_staff_positions(editions), build_provider_and_office_titles(editions)

@@ -34,9 +34,10 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
     if visit.request.method == "POST":
         await _retry_dead_letter(visit, await visit.read_form())
         return visit.redirect("/system")
-    services, backups, setup, agencies = await asyncio.gather(
+    services, backups, restoration, setup, agencies = await asyncio.gather(
         asyncio.gather(*(_fetch_service_status(visit, name) for name in ALL_SERVICES)),
         none_if_service_down(visit.api.read("/api/intake/v1/backups")),
+        none_if_service_down(visit.api.read("/api/intake/v1/restoration")),
         _fetch_setup(visit),
         none_if_service_down(visit.api.read("/api/intake/v1/agencies")),
     )
@@ -45,6 +46,7 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
         services=services,
         standing=sorted((item for s in services for item in s["standing"]), key=lambda item: str(item["since"] or "")),
         backups=backups,
+        awaits_confirmation=bool(restoration and restoration["state"] == "unconfirmed"),
         unreached=[agency for agency in agencies or () if is_event_delivery_interrupted(agency)],
         **setup,
     )
