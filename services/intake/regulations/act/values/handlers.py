@@ -162,7 +162,7 @@ async def amend_values(work: UnitOfWork, acting: ActorContext, code: str, comman
     ):
         parsed = await parse_act_archive(amended)
         parsed.drop_notes_on_steps(kept=aggregate.undecided)
-        await publish_legal_act(work, acting, parsed, amended, ())
+        await publish_legal_act(work, acting, parsed, amended)
     return code
 
 
