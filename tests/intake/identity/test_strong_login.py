@@ -215,7 +215,7 @@ class TestFirstEnrolment:
     async def test_old_password_is_enough_for_30_days_after_the_upgrade(
         self, counter: IntakeClient, idle_head: Official, postgres: EmbeddedPostgres, days: int, outcome: str
     ) -> None:
-        migration = (Path(main.__file__).parent / "migrations/0019_second_factor_deadline.sql").read_text()
+        migration = (Path(main.__file__).parent / "migrations/0021_second_factor_deadline.sql").read_text()
         database = await counter.node.store.pool.fetchval("select current_database()")
         owner = await asyncpg.connect(postgres.build_database_dsn(database))
         await owner.execute(migration[migration.index("insert") :])
