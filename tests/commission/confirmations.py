@@ -1,11 +1,11 @@
-"""Switches a test district's policies, and finds the requests that wait for a second official."""
+"""Holds and finds a test district's requests that wait for a second official."""
 
 from tests.commission.district import District
 from tests.commission.office import HEAD
 
 
-async def set_policy(district: District, name: str, *, on: bool) -> None:
-    await district.office.switch_policy(district.code, name, on=on)
+async def hold_requests(district: District, *, on: bool = True) -> None:
+    await district.office.hold_requests(district.code, on=on)
 
 
 async def get_waiting_paths(district: District) -> list[str]:

@@ -82,8 +82,8 @@ class Grant:
         commands = await self.office.get_json(EXECUTOR, f"/applications/{self.application}/commands")
         return {command["name"] for command in commands if not command["blocked"]}
 
-    async def switch_on(self, policy: str) -> None:
-        await self.office.switch_policy(self.competition.provider, policy)
+    async def hold_requests(self) -> None:
+        await self.office.hold_requests(self.competition.provider)
 
     async def confirm(self) -> list[str]:
         """Let the head confirm the only waiting request, and return the values that the head saw."""

@@ -64,9 +64,6 @@ class HardshipCase:
     def move_clock(self, moment: str) -> None:
         self.office.clock.at = local_time(moment)
 
-    async def switch_policy(self, policy: str, *, on: bool = True) -> None:
-        await self.office.switch_policy(self.provider, policy, on=on)
-
     async def form_body(self) -> None:
         self.office.body = await self.office.post_ok(
             OPERATOR, "/bodies", kind="special-commission", provider=self.provider

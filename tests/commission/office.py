@@ -2,7 +2,7 @@
 store.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from functools import cache
 from typing import Any
@@ -11,13 +11,14 @@ from uuid import UUID, uuid4
 import httpx
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
+from services.commission.payments.payment.confirmables import CONFIRMABLES
 from shared.case.case import Case
 from shared.contracts import intake
 from shared.contracts.common import StepDone
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.sample_scan import make_sample_scan_pdf
-from shared.identity.roles import Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.procedure.editions import PublishedEdition, load_all_editions
 from tests.support.service_driver import ServiceDriver
 
@@ -32,6 +33,12 @@ STARTS_AT = datetime(2019, 12, 4, 4, tzinfo=UTC)
 
 ASEL, BOLAT, CHINGIZ, DANA, ERLAN = MEMBERS = tuple(UUID(int=n) for n in range(1, 6))
 FARIDA, EXECUTOR, HEAD, AGENCY, CLERK, OPERATOR = (UUID(int=n) for n in range(11, 17))
+COLLEAGUE = UUID(int=99)
+"""The second official, as whom the driver confirms requests."""
+REQUESTS_SQL = """select (data::json ->> 'request')::uuid as id, data::json #>> '{proposal,provider}' as provider,
+  data::json #>> '{proposal,kind}' as kind, meta::json ->> 'cause' as cause
+from events where stream like 'confirmation:%' and type = 'confirmation.requested' order by position"""
+KINDS_WITH_BANK_REFERENCE = {one.kind for one in CONFIRMABLES if one.needs_bank_reference}
 ROLES = {
     **dict.fromkeys(MEMBERS, Role.MEMBER),
     ASEL: Role.CHAIR,
@@ -46,7 +53,10 @@ ROLES = {
 
 @dataclass
 class CommissionDriver(ServiceDriver):
-    """Drives the running commission service as its users."""
+    """Drives the running commission service as its users.
+
+    A colleague confirms at once whatever waits for a second official, unless the test has called `hold_requests`.
+    """
 
     prefix = PREFIX
     provider = PROVIDER
@@ -54,11 +64,54 @@ class CommissionDriver(ServiceDriver):
     signing_key = TOKEN_SIGNING_KEY
 
     body: str = ""
+    holding_providers: set[str] = field(default_factory=set)
+    seen_requests: set[UUID] = field(default_factory=set)
 
     def reset(self) -> None:
         """Give everybody their usual role, and set the clock to a day after an application's receipt."""
         self.clock.at = RECEIVED_AT + timedelta(days=1, hours=1)
         self.grants.clear()
+
+    async def post(self, sender: UUID, path: str, *, key: str = "", **body: Any) -> httpx.Response:
+        return await self._confirm_command(await super().post(sender, path, key=key, **body))
+
+    async def put(self, sender: UUID, path: str, **body: Any) -> httpx.Response:
+        return await self._confirm_command(await super().put(sender, path, **body))
+
+    async def wait_until_processed(self) -> None:
+        """Also confirm what the reactions have queued. A request that meets an obstacle goes on waiting."""
+        await super().wait_until_processed()
+        while await self._confirm_new_requests(of_reactions=True):
+            await super().wait_until_processed()
+
+    async def hold_requests(self, provider: str, *, on: bool = True) -> None:
+        """Leave the provider's requests to the test. Those that are made meanwhile still wait when this is undone."""
+        if on:
+            self.holding_providers.add(provider)
+        else:
+            rows = await self.store.pool.fetch(REQUESTS_SQL)
+            self.seen_requests |= {row["id"] for row in rows if row["provider"] == provider}
+            self.holding_providers.discard(provider)
+
+    async def _confirm_command(self, response: httpx.Response) -> httpx.Response:
+        """Return the command's response, or its confirmation's if that is refused or names a new pay list."""
+        for kind, confirmation in await self._confirm_new_requests(of_reactions=False) if response.is_success else ():
+            if kind == "pay-list" or not confirmation.is_success:
+                return confirmation
+        return response
+
+    async def _confirm_new_requests(self, *, of_reactions: bool) -> list[tuple[str, httpx.Response]]:
+        responses = []
+        for row in await self.store.pool.fetch(REQUESTS_SQL):
+            is_left = row["id"] in self.seen_requests or row["provider"] in self.holding_providers
+            if is_left or (row["cause"] and not of_reactions):
+                continue
+            self.seen_requests.add(row["id"])
+            self.grants[COLLEAGUE] = (AccountRoleGrant(role=Role.EXECUTOR, provider=row["provider"]),)
+            reference = "PP-7" if row["kind"] in KINDS_WITH_BANK_REFERENCE else None
+            response = await super().post(COLLEAGUE, f"/confirmations/{row['id']}/approval", reference=reference)
+            responses.append((row["kind"], response))
+        return responses
 
     async def upload(self, account: UUID, path: str, content: bytes, *more: bytes, **form: str) -> httpx.Response:
         headers = self._headers(account) | {"Idempotency-Key": str(uuid4())}

@@ -704,7 +704,6 @@ class TestContract:
         application = await office.create_granted_application("paper")
         case, path = await office.load_case(application), f"/contracts/{application}/closure"
         now = office.clock.at = STARTS_AT.replace(day=23)
-        await office.switch_policy(case.registered.provider, "delivery")
         assert await office.post_refused(HEAD, path, reason="unsigned") == "notice-not-delivered-yet"
         notice = find_invitation_to_sign(case).notice
         record = NoticeHandedOver(happened_at=now, message=notice, way="post", told_at=now.replace(day=9))
@@ -723,7 +722,6 @@ class TestContract:
         now = office.clock.at = STARTS_AT.replace(day=23)
         await office.notify_applicant(application, "granted")
         case = await office.load_case(application)
-        await office.switch_policy(case.registered.provider, "delivery")
         assert (
             await office.post_refused(HEAD, f"/contracts/{application}/closure", reason="-")
             == "time-runs-from-delivery"

@@ -5,7 +5,7 @@ from typing import Any
 from uuid import UUID
 
 from shared.contracts.personal import derive_provider_encryption_key_id
-from tests.commission.confirmations import set_policy
+from tests.commission.confirmations import hold_requests
 from tests.commission.contracts import win_grant
 from tests.commission.debts import pay_april
 from tests.commission.district import District
@@ -23,7 +23,7 @@ async def list_work(office: CommissionDriver, account: UUID, *fields: str) -> li
 async def test_pay_list_passes_from_the_executor_to_the_second_official(office: CommissionDriver) -> None:
     district = await District(office).set_up()
     await office.vault.create_key(derive_provider_encryption_key_id(district.code))
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     for person in (0, 1):
         await district.create_grant(person)
     assert await list_work(office, EXECUTOR, "recipients") == [("pay-list", 2)]
@@ -38,7 +38,7 @@ async def test_overdue_pay_list_reaches_the_head_and_its_confirmation(office: Co
     district = await District(office).set_up()
     await district.publish_edition(False, carry_out={"term": {"working_days": 5}, "assumed": True})
     await office.vault.create_key(derive_provider_encryption_key_id(district.code))
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     await district.create_grant(0)
     due = "2016-04-27T18:30:00+06:00"
     assert [await list_work(office, account, "due") for account in (EXECUTOR, HEAD)] == [[("pay-list", due)], []]

@@ -7,7 +7,7 @@ from shared.contracts.intake import ApplicationAdmitted
 from shared.procedure.editions import parse_edition
 from tests.commission.hardship_cases import HardshipCase
 from tests.commission.lists import CHECKED_AT, PeopleList, set_budget
-from tests.commission.office import BOLAT, EXECUTOR, FARIDA, HEAD, PROVIDER
+from tests.commission.office import BOLAT, EXECUTOR, FARIDA, HEAD
 from tests.support.law_today import build_hardship, remove_examination
 
 
@@ -18,7 +18,6 @@ async def test_one_person_may_check_and_decide_while_the_policy_is_off(shared_of
     listed = await PeopleList.register(office, "district", "Айгүл")
     await listed.deliver_proposal()
     await listed.deliver_people()
-    await office.switch_policy(PROVIDER, "separate-duties")
     case = await office.load_case(listed.application, "intake")
     step = case.build_step_completion_data("check", outcome="admitted", at=CHECKED_AT)
     admission = ApplicationAdmitted(happened_at=CHECKED_AT, step=step, people=1)
@@ -31,7 +30,6 @@ async def test_voter_does_not_pay_but_the_secretary_who_only_signed_may(shared_o
     edition = json.loads(remove_examination(build_hardship("duties")).text)
     edition["procedure"]["body"]["secretary_signs"] = {"assumed": True}
     case = await HardshipCase.register(office, parse_edition(canonical(edition)))
-    await case.switch_policy("separate-duties")
     await case.form_body()
     await case.conclude(await case.begin_sitting(), votes="for", what="hardship", count="60")
     await case.grant_and_notify()

@@ -1,6 +1,6 @@
 """Two bundled procedures, taken over as acts that are in force from 2021 on, for tests of the general law.
 
-Each has its own provider, so switching a policy affects no other procedure. A test that needs a provider that no other
+Each has its own provider. A test that needs a provider that no other
 test uses passes its own `name`. The zone is Asia/Almaty: +06:00 until February 2024, and +05:00 since.
 
 In process, return `{published.edition.code: published}` from the `procedures` fixture. In a journey, call

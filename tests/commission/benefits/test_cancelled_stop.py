@@ -38,7 +38,7 @@ async def test_cancelled_stop_refunds_what_was_repaid(case):
 async def test_under_four_eyes_a_second_official_confirms_the_resumption(case):
     office = case.office
     complaint = await complain(office, case.id, "stop")
-    await case.switch_policy("four-eyes")
+    await case.office.hold_requests(case.provider)
     assert (await office.get_json(HEAD, f"/payments/{case.provider}"))["disputed"] == "8650.00"
     await decide(office, case.id, complaint, at=office.clock.at)
     assert await awaits_resumption(case)

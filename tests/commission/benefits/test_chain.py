@@ -35,7 +35,7 @@ from shared.contracts.personal import Personal
 from shared.contracts.successors import DecisionCancelled
 from shared.kernel.checks.reaction_effects import find_missing_event_handler_results
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.revocations import complain, decide, quash_revocation, revoke
@@ -309,10 +309,10 @@ class TestStops:
 
     async def test_blocked_resumption_is_awaited_again_after_another_stop(self, district: District) -> None:
         office, grant = district.office, await district.create_grant(0, "monthly", count="100")
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         await stop(district, grant, "moved-away", "2016-04-15")
         await decide(office, grant, await complain(office, grant, "stop"))
-        await set_policy(district, "four-eyes", on=False)
+        await hold_requests(district, on=False)
         await stop(district, grant, "institution", "2016-03-15")
         await office.post_ok(EXECUTOR, f"/entitlements/{grant}/resumption", ground="institution", reason="-")
         assert list_quashed_stops_awaiting_resumption(await load_current_case(district, grant))
@@ -374,7 +374,7 @@ class TestRevocation:
     async def test_successor_without_a_grant_awaits_the_restoration(self, district: District, paid: UUID) -> None:
         successor = await announce_successor(district, paid)
         await revoke(district.office, successor)
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         await quash_revocation(district.office, successor)
 
         async def is_awaited() -> bool:
@@ -448,7 +448,7 @@ class TestRevocation:
         assert await get_disputed() == "100.00"
         await decide(office, new, filed, "dismissed")
         assert await get_disputed() == "0.00"
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         await decide(office, new, filed)
         assert await get_disputed() == "100.00"
         [request] = await get_waiting_paths(district)
@@ -495,7 +495,7 @@ class TestAccount:
 
     async def test_newer_request_replaces_one_in_another_case(self, district: District) -> None:
         old = await district.create_grant(0, "monthly", count="100")
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         await district.office.put(EXECUTOR, f"/entitlements/{old}/cash")
         [first] = await get_waiting_paths(district)
         await correct_account(district, await create_successor(district, old))

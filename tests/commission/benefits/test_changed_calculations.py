@@ -12,7 +12,7 @@ from shared.contracts.hearing import ApplicantObjected
 from shared.contracts.personal import Personal
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.commission.calculated import FIELDS, MONTHLY, apply, get_decision, recalculate, require_journal_to_agree
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.successors import create_successor, grant, load_current_case, replace_grant
@@ -33,9 +33,9 @@ async def district(shared_office: CommissionDriver) -> District:
 
 async def depart(district: District) -> UUID:
     application = await apply(district, rate="100")
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     assert await grant(district, application, "plain", departure_sum="700", departure="-") is None
-    await set_policy(district, "four-eyes", on=False)
+    await hold_requests(district, on=False)
     return application
 
 
@@ -175,7 +175,7 @@ async def test_stated_sum_is_replaced_only_on_request(district: District) -> Non
 async def raise_under_four_eyes(district: District) -> UUID:
     application = await apply(district, rate="900")
     assert await grant(district, application, "plain") is None
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     assert await recalculate(district, application, "2016-06-01", rate="100") is None
     assert await get_waiting_paths(district) == []
     assert await recalculate(district, application, "2016-04-01", rate="9000") is None
@@ -187,7 +187,7 @@ async def test_raise_is_not_paid_until_a_second_official_confirms_it(district: D
     [seen] = await get_waiting_paths(district)
     assert await recalculate(district, application, "2016-04-01", rate="9500") is None
     assert await send(district, f"{seen}/approval") == "confirmation-already-closed"
-    await set_policy(district, "four-eyes", on=False)
+    await hold_requests(district, on=False)
     assert await district.issue_pay_list() == [(0, "900.00")]
     assert await send(district, f"/entitlements/{application}/payments") == "raise-not-confirmed"
     await district.office.wait_until_processed()
@@ -204,7 +204,7 @@ async def test_raise_is_not_paid_until_a_second_official_confirms_it(district: D
 
 async def test_successor_waits_for_the_raise_that_it_keeps(district: District) -> None:
     successor = await replace_grant(district, await raise_under_four_eyes(district), "plain")
-    await set_policy(district, "four-eyes", on=False)
+    await hold_requests(district, on=False)
     assert await district.issue_pay_list() == [(0, "900.00")]
     assert await send(district, f"/entitlements/{successor}/payments") == "raise-not-confirmed"
     assert await answer_request(district, "approval") is None
@@ -230,9 +230,9 @@ async def test_raise_of_one_month_waits_even_if_the_total_falls(district: Distri
     application = await apply(district, rate="400")
     assert await grant(district, application, "tilted") is None
     assert await district.issue_pay_list() == [(0, "400.00")]
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     assert await recalculate(district, application, "2016-04-01", rate="900") is None
-    await set_policy(district, "four-eyes", on=False)
+    await hold_requests(district, on=False)
     assert await send(district, f"/entitlements/{application}/payments") == "raise-not-confirmed"
     assert await answer_request(district, "approval") is None
     assert await district.issue_pay_list() == [(0, "500.00")]
@@ -242,7 +242,6 @@ async def test_stated_sum_below_the_calculation_needs_the_hearing(district: Dist
     office, lower = district.office, {"departure_sum": "0.01", "departure": "-"}
     application, other = await apply(district, rate="900"), await apply(district, 1, rate="900")
     office.clock.at = at = datetime(2022, 4, 11, 5, tzinfo=UTC)
-    await set_policy(district, "hearing", on=True)
     assert await grant(district, other, "plain", departure_sum="901", departure="-") is None
     assert await grant(district, application, "plain", **lower) == "lower-sum-not-announced"
     path = f"/determinations/{application}"

@@ -10,7 +10,6 @@ from shared.contracts.delivery import EarlyDecisionKept, NoticeHandedOver
 from shared.contracts.demands import DemandIntended
 from shared.contracts.personal import Personal
 from tests.commission.calculated import apply
-from tests.commission.confirmations import set_policy
 from tests.commission.debts import pay_april, post, send_again, set_rate, stop_from
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, CommissionDriver
@@ -26,7 +25,6 @@ async def district(office: CommissionDriver) -> District:
 @pytest.fixture
 async def paid(district: District) -> UUID:
     application = await pay_april(district, withheld=True)
-    await set_policy(district, "delivery", on=True)
     return application
 
 

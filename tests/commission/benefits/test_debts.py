@@ -12,7 +12,7 @@ from shared.contracts.commission import PaymentMade
 from shared.contracts.intake import ApplicantErased
 from shared.contracts.recalculations import BenefitRecalculated
 from tests.commission.calculated import FIELDS, apply, recalculate, require_journal_to_agree
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.debts import (
     BENEFIT,
     lose_debt_as_earlier_release,
@@ -73,9 +73,9 @@ class TestUnconfirmedRaise:
         application = await pay_april(district, withheld=True)
         await set_rate(district, application, 599, month=5)
         await set_rate(district, application, 400)
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         await set_rate(district, application, 600)
-        await set_policy(district, "four-eyes", on=False)
+        await hold_requests(district, on=False)
         return application
 
     async def test_what_it_took_off_a_debt_waits(self, district: District, raised: UUID) -> None:
@@ -105,9 +105,9 @@ class TestUnconfirmedRaise:
         await set_rate(district, application, 400)
         if is_written_off:
             assert await post(district, application, "write-offs", reason="-") is None
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         await (set_rate(district, application, 600) if is_written_off else undo_reduction(district, application))
-        await set_policy(district, "four-eyes", on=False)
+        await hold_requests(district, on=False)
         assert await pay_until_june(district) == ["1198.00"]
 
     async def test_undoing_another_reduction_releases_nothing(self, district: District) -> None:
@@ -118,10 +118,10 @@ class TestUnconfirmedRaise:
             await set_rate(district, application, rate, month)
         filed = await complain(office, application, "reduction")
         await decide(office, application, filed)
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         await set_rate(district, application, 600)
         await office.post_ok(HEAD, f"/determinations/{application}/reductions/{filed.contested}/undoing", reasons="-")
-        await set_policy(district, "four-eyes", on=False)
+        await hold_requests(district, on=False)
         assert await pay_until_june(district) == ["899.00"]
 
 
@@ -319,12 +319,12 @@ async def test_only_unconfirmed_raises_wait(district: District) -> None:
         await district.office.post_ok(EXECUTOR, f"{request}/approval")
 
     application = await pay_april(district)
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     await set_rate(district, application, 700, month=5)
     await confirm()
     await set_rate(district, application, 900, month=6)
     await set_rate(district, application, 1000, month=6)
-    await set_policy(district, "four-eyes", on=False)
+    await hold_requests(district, on=False)
     assert await pay_until_june(district) == ["1400.00"]
     assert await post(district, application, "payments") == "raise-not-confirmed"
     await confirm()
@@ -344,8 +344,8 @@ async def test_death_stops_a_month_that_gets_its_first_sum_later(district: Distr
 
 async def test_raise_that_a_successor_took_back_holds_nothing(district: District) -> None:
     first = await pay_april(district)
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     await set_rate(district, first, 1000, month=5)
-    await set_policy(district, "four-eyes", on=False)
+    await hold_requests(district, on=False)
     await set_rate(district, await replace_grant(district, first, "quarter"), 600, month=5)
     assert await pay_until_june(district) == ["1200.00"]

@@ -9,7 +9,7 @@ from reglament.demo.environment import make_fictional_iban
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.identity.roles import AccountRoleGrant, Role
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.district import IINS, District
 from tests.commission.lists import RECEIVED_AT
 from tests.commission.office import CLERK, EXECUTOR, HEAD, CommissionDriver
@@ -22,7 +22,7 @@ async def district(shared_office: CommissionDriver) -> District:
     shared_office.grants.clear()
     district = await District(shared_office).set_up()
     await shared_office.vault.create_key(derive_provider_encryption_key_id(district.code))
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     return district
 
 
@@ -148,15 +148,14 @@ async def test_only_a_repeated_repayment_replaces_a_waiting_one_even_once_the_po
     for amount in ("400", "300", "400"):
         await office.post_ok(EXECUTOR, f"{path}/returns", sum=amount, reference=f"№ {amount}")
     assert len(await get_waiting_paths(district)) == 2
-    await set_policy(district, "four-eyes", on=False)
+    await hold_requests(district, on=False)
     await office.post_ok(EXECUTOR, f"{path}/returns", sum="400", reference="№ 400")
     await confirm_only_request(district)
     assert (await office.get_json(EXECUTOR, path))["owed"] == "300.00"
 
 
 async def test_deciders_correction_of_the_account_waits_under_separate_duties(district: District) -> None:
-    await set_policy(district, "four-eyes", on=False)
-    await set_policy(district, "separate-duties", on=True)
+    await hold_requests(district, on=False)
     office, grant = district.office, await district.create_grant(0)
     payment = PaymentDetails(iban=Personal(person=grant, text=IBAN))
     corrected = ApplicantDetailsGiven(happened_at=RECEIVED_AT, payment=payment, corrected_by=HEAD)

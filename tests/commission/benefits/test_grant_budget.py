@@ -146,7 +146,6 @@ class TestRequisites:
         await office.deliver_event(
             "intake", str(application), ApplicantDetailsGiven(happened_at=RECEIVED_AT, payment=payment)
         )
-        await office.switch_policy(region.code, "separate-duties")
         office.grants[ASEL] += office.grants[HEAD]
         path, requisites = f"/contracts/{application}", {"applicant": {"account": self.IBAN}}
         refused = await office.put(ASEL, f"{path}/requisites", requisites=requisites)
@@ -178,7 +177,7 @@ class TestRequisites:
         assert (contract.count(self.IBAN), "3 000 000" in contract, "5 000 000" in contract) == (2, True, False)
         assert extract.index("5 000 000") < extract.index("Выделенная сумма") < extract.index("3 000 000")
 
-        await office.switch_policy(region.code, "four-eyes")
+        await office.hold_requests(region.code)
         office.grants[FARIDA] += office.grants[HEAD]
         own, others = [(await self.find_commands(office, who, application))["sign-result"] for who in (FARIDA, HEAD)]
         assert (bool(own["blocked"]), others["blocked"]) == (True, None)

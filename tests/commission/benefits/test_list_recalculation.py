@@ -14,7 +14,7 @@ from shared.kernel.commands import chunks
 from shared.kernel.commands.aggregate import Aggregate
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from tests.commission.calculated import require_journal_to_agree
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.district import District, wait_for_last_batch
 from tests.commission.lists import load_memorial_days_edition
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
@@ -126,7 +126,7 @@ async def test_mistyped_raise_is_taken_back_unless_it_was_sent(district: Distric
 
 
 async def test_waiting_payment_is_outdated_by_a_new_sum(district: District, listed: UUID) -> None:
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     await district.office.post_ok(EXECUTOR, f"/lists/{listed}/payment")
     await recalculate(district, listed, "2211.00")
     [request] = await get_waiting_paths(district)

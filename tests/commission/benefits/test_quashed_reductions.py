@@ -10,7 +10,7 @@ from shared.contracts.complaints import ComplaintRegistered
 from shared.contracts.personal import Personal
 from shared.contracts.revocations import RevocationIntended
 from tests.commission.calculated import FIELDS, MONTHLY, NAMED, apply, recalculate, require_journal_to_agree
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.revocations import complain, decide
@@ -90,7 +90,7 @@ async def test_undoing_leaves_out_the_months_of_a_new_application(district: Dist
 
 
 async def test_undoing_is_a_raise_under_four_eyes(district: District, paid: UUID) -> None:
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     await quash(district, paid, await reduce_and_complain(district, paid, 4, "400"))
     [request] = await get_waiting_paths(district)
     await district.office.post_ok(EXECUTOR, f"{request}/approval")

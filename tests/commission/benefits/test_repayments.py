@@ -7,7 +7,7 @@ import pytest
 
 from services.notification.cabinet.messages import build_applicant_messages
 from tests.commission.calculated import apply
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.debts import pay_april, pay_until_june, post, read_totals, set_rate, stop_from
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
@@ -57,7 +57,7 @@ async def test_surplus_needs_a_confirmation_and_a_document(district: District, i
 
 async def test_surplus_is_shown_to_all_who_answer_for_it(district: District, indebted: UUID) -> None:
     office = district.office
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     assert await post(district, indebted, "returns", sum="250", **CONFIRMED) is None
     [request] = await get_waiting_paths(district)
     assert {line["name"]: line["value"] for line in (await office.get_json(HEAD, request))["says"]}[
@@ -108,9 +108,9 @@ async def test_money_for_a_debt_is_not_paid_back_under_another_application(distr
 
 
 async def test_pay_list_does_not_block_a_waiting_repayment(district: District, indebted: UUID) -> None:
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     assert await post(district, indebted, "returns", sum="200", reference="17") is None
-    await set_policy(district, "four-eyes", on=False)
+    await hold_requests(district, on=False)
     assert await pay_until_june(district) == ["600.00"]
     [request] = await get_waiting_paths(district)
     await district.office.post_ok(HEAD, f"{request}/approval")

@@ -14,7 +14,7 @@ from shared.contracts.intake import WithdrawalRequested
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.personal import Personal
 from shared.contracts.successors import Predecessor
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.successors import (
@@ -246,7 +246,7 @@ class TestMoneyOfBothDecisions:
     async def test_pay_list_that_waits_for_a_second_official_drops_the_old_benefit(self, district: District) -> None:
         old = await district.create_grant(0, "once", count="1000")
         await district.create_grant(1, "once", count="700")
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         await district.office.wait_until_processed()
         await district.office.post_ok(EXECUTOR, f"{district.payments_path}/pay-lists")
         await replace_grant(district, old, "once", count="1500")

@@ -7,7 +7,6 @@ import pytest
 from shared.case.disputes.revocation import find_stop_with_unclaimed_months
 from shared.contracts.commission import GrantStopped
 from tests.commission.calculated import apply
-from tests.commission.confirmations import set_policy
 from tests.commission.debts import pay_april, pay_until_june, post, read_months, read_totals, set_rate, stop_from
 from tests.commission.district import IINS, District
 from tests.commission.office import EXECUTOR, CommissionDriver
@@ -18,7 +17,6 @@ from tests.commission.successors import BENEFITS, grant, load_current_case, repl
 @pytest.fixture
 async def district(office: CommissionDriver) -> District:
     district = await District(office, applicant_kind="citizen").set_up()
-    await set_policy(district, "hearing", on=True)
     return district
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from shared.case.disputes.revocation import find_stop_with_unclaimed_months
 from shared.case.disputes.stops import find_stop_for_death
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths
 from tests.commission.debts import post
 from tests.commission.district import District
 from tests.commission.families import BENEFITS, FIELDS, grant_family
@@ -23,7 +23,6 @@ FALSE_DATA = "unreliable-data"
 async def district(office: CommissionDriver) -> District:
     district = await District(office, applicant_kind="citizen").set_up()
     await district.publish_edition(False, what=[*BENEFITS, FIRE], fields=FIELDS, once_a_year={"assumed": True})
-    await set_policy(district, "hearing", on=True)
     return district
 
 

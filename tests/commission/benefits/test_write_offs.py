@@ -4,7 +4,7 @@ from uuid import UUID
 
 import pytest
 
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.debts import (
     pay_april,
     pay_until_june,
@@ -45,7 +45,6 @@ async def test_decider_writes_nothing_off_under_separate_duties(district: Distri
     office = district.office
     application = await pay_april(district)
     await stop_from(district, application, 4)
-    await set_policy(district, "separate-duties", on=True)
     office.grants[HEAD] += office.grants[EXECUTOR]
     path = f"/entitlements/{application}/write-offs"
     assert await office.post_refused(HEAD, path, reason="-") == "decider-may-not-pay"
@@ -57,7 +56,7 @@ async def test_undoings_of_two_write_offs_both_wait(district: District) -> None:
     await set_rate(district, application, 400)
     for amount in ("10", "20"):
         assert await post(district, application, "write-offs", sum=amount, reason="-") is None
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     for number in (1, 2):
         assert await post(district, application, "write-offs/undone", write_off=number, reason="-") is None
     for request in await get_waiting_paths(district):
@@ -119,7 +118,7 @@ class TestForgivenReduction:
         return application
 
     async def test_it_outlives_an_unconfirmed_raise(self, district: District, application: UUID) -> None:
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         await set_rate(district, application, 600)
         await set_rate(district, application, 400)
         assert (await read_months(district, application))[0] == {"granted": 400, "sent": 600, "written_off": 200}
@@ -127,9 +126,9 @@ class TestForgivenReduction:
     async def test_it_hides_no_later_debt_from_the_second_official(self, district: District, application: UUID) -> None:
         await set_rate(district, application, 600)
         await set_rate(district, application, 400)
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         await set_rate(district, application, 600)
-        await set_policy(district, "four-eyes", on=False)
+        await hold_requests(district, on=False)
         assert await pay_until_june(district) == ["998.00"]
 
     async def test_it_forgives_nothing_of_a_new_payment(self, district: District, application: UUID) -> None:

@@ -6,7 +6,7 @@ from uuid import UUID
 import pytest
 
 from tests.commission.calculated import FIELDS, MONTHLY, apply, get_decision, list_payments
-from tests.commission.confirmations import set_policy
+from tests.commission.confirmations import hold_requests
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.successors import TITLE, grant
@@ -114,9 +114,9 @@ async def test_departure_needs_reasons_and_a_real_difference(district: District)
 
 async def test_departure_is_not_paid_until_a_second_official_confirms_it(district: District) -> None:
     application = await apply(district, rate="3000")
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     assert await grant(district, application, "plain", **WHY) is None
-    await set_policy(district, "four-eyes", on=False)
+    await hold_requests(district, on=False)
     assert await send(district, EXECUTOR, f"/entitlements/{application}/payments") == "departure-not-confirmed"
     [finding] = (await district.office.get_json(HEAD, f"{district.payments_path}/review"))["departures"]
     assert (finding["total"], finding["departure"], finding["is_waiting"]) == ("6000.00", WHY["departure"], True)
@@ -131,7 +131,7 @@ async def test_departure_is_not_paid_until_a_second_official_confirms_it(distric
 async def test_correction_follows_the_rules_and_withdraws_the_departure(district: District) -> None:
     await district.publish_edition(False, notifies=True, what=BENEFITS, fields=FIELDS, grounds=GROUNDS)
     application = await apply(district, rate="3000")
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     assert await grant(district, application, "plain", **WHY) is None
     path = f"/determinations/{application}/corrections"
     assert await send(district, HEAD, f"{path}/grant", what="plain", correction="-") == "ground-applies"

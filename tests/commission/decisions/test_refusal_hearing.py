@@ -21,7 +21,6 @@ REFUSAL = {"ground": "not-resident", "reasons": "Сіз басқа ауданд�
 @pytest.fixture
 async def case(shared_office):
     case = await HardshipCase.register(shared_office, build_short_hardship(uuid4().hex[:8]))
-    await case.switch_policy("hearing")
     case.move_clock("2026-03-05 15:00")
     return case
 
@@ -95,7 +94,6 @@ async def test_withdrawal_ends_the_hearing(case):
 async def test_switching_the_policy_off_lifts_the_guard(case):
     await case.switch_policy("hearing", on=False)
     assert "answers" not in (await case.list_commands(HEAD))["refuse-service"]["form"]["properties"]
-    await case.switch_policy("hearing")
     await announce(case)
     await case.receive_objection()
     await case.switch_policy("hearing", on=False)
@@ -108,7 +106,6 @@ async def test_switching_the_policy_off_lifts_the_guard(case):
 async def test_sending_back_to_the_body_ends_the_hearing(shared_office):
     office = shared_office
     case = await HardshipCase.register(office, remove_examination(build_hardship("referral")))
-    await case.switch_policy("hearing")
     await case.form_body()
     await case.conclude(await case.begin_sitting(), votes="against", reasons="Мұқтаж емес.")
     await announce(case)

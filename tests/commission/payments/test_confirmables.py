@@ -12,7 +12,7 @@ from services.commission.payments.payment.confirmables import CONFIRMABLE_BY_KIN
 from shared.case.money.demands import list_demands
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.personal import derive_provider_encryption_key_id
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.contracts import OTHER_IBAN, win_grant
 from tests.commission.debts import lose_debt_as_earlier_release
 from tests.commission.district import IINS, District
@@ -110,7 +110,7 @@ async def prepare_contract(office: CommissionDriver) -> tuple[District, Actions]
         "contract-write-off": partial(grant.record, "write-offs", sum="100", reason="-"),
         "contract-reversal": partial(grant.record, "reversals", entry=1, reason="-"),
         "revocation": partial(revoke, office, grant.application),
-        "four-eyes": partial(grant.switch_on, "four-eyes"),
+        "four-eyes": grant.hold_requests,
         "ruling": partial(quash_revocation, office, grant.application),
         "contract-restoration": partial(office.post_ok, EXECUTOR, f"{grant.path}/restoration"),
         "demand": partial(demand_part, office, grant.application),
@@ -138,7 +138,7 @@ async def test_request_cannot_be_confirmed_after_its_command_ran_without_it(
     district, actions = await prepare(office)
     for name in ACTIONS_BEFORE_KIND.get(kind, ()):
         await actions[name]()
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     await actions[kind]()
     [first] = await get_waiting_paths(district)
     if CONFIRMABLE_BY_KIND[kind].require_current is not rely_on_replacement:
@@ -151,7 +151,7 @@ async def test_request_cannot_be_confirmed_after_its_command_ran_without_it(
     await actions[kind]()
     second = (await get_waiting_paths(district))[-1]
 
-    await set_policy(district, "four-eyes", on=False)
+    await hold_requests(district, on=False)
     await actions[kind]()
     assert (await office.get_json(HEAD, second))["state"] == "replaced"
     assert (await office.get_json(HEAD, first))["kind"] == kind
@@ -162,7 +162,7 @@ async def test_request_cannot_be_confirmed_after_its_command_ran_without_it(
 async def test_lifting_means_the_death_that_its_author_saw(office: CommissionDriver, is_listed: bool) -> None:
     district = await open_district(office)
     await (district.create_approved_list([1, 0]) if is_listed else district.create_grant(0))
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     await district.record_circumstance(0, "2016-04-19")
     lifting = {"number": IINS[0], "ground": "death", "why": "mistaken"}
     for reason in ("A namesake", "Another person"):

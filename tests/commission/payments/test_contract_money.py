@@ -38,7 +38,7 @@ async def list_messages(grant: Grant) -> list[str]:
 class TestAccount:
     async def test_clerks_account_waits_for_a_second_official(self, office: CommissionDriver) -> None:
         grant = await win_grant(office, "paper")
-        await grant.switch_on("four-eyes")
+        await grant.hold_requests()
         digest, requisites = await office.get_contract_digest(grant.application), {"applicant": {"account": OTHER_IBAN}}
         assert (await office.put(CLERK, f"{grant.path}/requisites", requisites=requisites)).is_success
         assert await office.get_contract_digest(grant.application) == digest
@@ -54,7 +54,7 @@ class TestAccount:
 
     async def test_clerk_is_told_that_the_missing_account_waits(self, office: CommissionDriver) -> None:
         grant = await win_grant(office, "paper", has_account=False)
-        await grant.switch_on("four-eyes")
+        await grant.hold_requests()
         await grant.switch_on("complete-contracts")
         await office.put(CLERK, f"{grant.path}/requisites", requisites={"applicant": {"account": IBAN}})
         commands = {c["name"]: c for c in await office.get_json(CLERK, f"/applications/{grant.application}/commands")}
@@ -147,7 +147,7 @@ class TestRepayments:
         assert codes == [None, None, "contract-entry-repeated"]
 
     async def test_equal_repayment_replaces_the_waiting_one(self, owing: Grant) -> None:
-        await owing.switch_on("four-eyes")
+        await owing.hold_requests()
         for amount in ("100", "200", "100"):
             assert await owing.record("repayments", sum=amount) is None
         assert len((await owing.office.get_json(HEAD, f"{owing.payments_path}/confirmations"))["waiting"]) == 2
@@ -209,7 +209,7 @@ class TestEntries:
     async def test_surplus_of_a_repayment_is_paid_back(self, signed: Grant) -> None:
         await signed.report("paid")
         await revoke(signed.office, signed.application)
-        await signed.switch_on("four-eyes")
+        await signed.hold_requests()
         assert await signed.record("repayments", sum="600100", surplus_confirmed=True) is None
         assert "100.00" in await signed.confirm()
         assert await signed.get_money("owed", "due", "task") == (ZERO, "100.00", "due")
@@ -245,7 +245,7 @@ class TestEntries:
         assert await signed.get_money("paid", "due", "task") == (ZERO, SUM, "due")
 
     async def test_entries_wait_for_a_second_official(self, signed: Grant) -> None:
-        await signed.switch_on("four-eyes")
+        await signed.hold_requests()
         for what, fields, before, after in (
             ("payments", {"order": 1}, ZERO, SUM),
             ("returns", {"order": 1, "reason": "closed"}, SUM, ZERO),
@@ -258,7 +258,7 @@ class TestEntries:
 
     async def test_queued_return_does_not_overrule_a_later_report(self, signed: Grant) -> None:
         office = signed.office
-        await signed.switch_on("four-eyes")
+        await signed.hold_requests()
         await signed.record("returns", order=1, reason="closed")
         await signed.report("paid")
         [request] = (await office.get_json(HEAD, f"{signed.payments_path}/confirmations"))["waiting"]
@@ -314,7 +314,7 @@ class TestDebt:
         assert await owing.record("write-offs", reason="-") is None
 
     async def test_confirmed_write_off_of_the_whole_debt_can_be_reversed(self, owing: Grant) -> None:
-        await owing.switch_on("four-eyes")
+        await owing.hold_requests()
         await owing.record("write-offs", reason="ruling 7")
         assert "ruling 7" in await owing.confirm()
         assert await owing.record("write-offs", reason="-") == "no-debt-to-write-off"

@@ -67,7 +67,7 @@ async def test_listed_contract_equals_the_single_one(office: CommissionDriver) -
     await revoke(office, grant.application)
     complaint = await complain(office, grant.application, "revocation")
     assert await compare_listed_contract("disputed", "awaits_restoration") == (True, False)
-    await grant.switch_on("four-eyes")
+    await grant.hold_requests()
     await decide(office, grant.application, complaint)
     assert await compare_listed_contract("disputed", "awaits_restoration") == (True, True)
 

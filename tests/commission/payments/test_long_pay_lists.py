@@ -11,7 +11,7 @@ from shared.kernel.commands import chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from tests.commission.calculated import apply, require_journal_to_agree
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.debts import pay_april, set_rate
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
@@ -29,7 +29,7 @@ async def district(shared_office: CommissionDriver, monkeypatch: pytest.MonkeyPa
 
 async def queue_pay_list(district: District) -> str:
     """Return the path of the request."""
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     await district.office.wait_until_processed()
     await district.office.post_ok(EXECUTOR, f"{district.payments_path}/pay-lists")
     [path] = await get_waiting_paths(district)

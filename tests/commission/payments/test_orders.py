@@ -8,7 +8,7 @@ import pytest
 from reglament.demo.environment import make_fictional_iban
 from services.notification.cabinet.payments import describe_grant_payment, list_benefit_payments
 from shared.contracts.payment_orders import PayListDrawn
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.district import IINS, District, wait_for_last_batch
 from tests.commission.lists import MEMORIAL_DAYS_PROCEDURE
 from tests.commission.office import AGENCY, EXECUTOR, HEAD, PREFIX, PROCEDURE, CommissionDriver
@@ -184,7 +184,7 @@ async def test_return_needs_no_second_official_and_closes_the_executors_request(
 ) -> None:
     office, grant = district.office, await district.create_grant(0)
     await district.issue_pay_list()
-    await set_policy(district, "four-eyes", on=True)
+    await hold_requests(district)
     await office.post_ok(EXECUTOR, f"/entitlements/{grant}/sent-back", month="2016-04-01", reason="Жабық")
     assert len(await get_waiting_paths(district)) == 1
     assert await treasury.report(name_pay_list(district), (1, "returned")) == []

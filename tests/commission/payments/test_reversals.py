@@ -16,7 +16,7 @@ from shared.case.events import CaseEvent
 from shared.case.money.payment_status import calculate_payment_status, describe_debt, get_granted_benefit
 from shared.contracts.commission import GrantStopped
 from shared.contracts.money import BenefitEvent, RepaymentCancelled, ShareChanged
-from tests.commission.confirmations import get_waiting_paths, set_policy
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.district import IINS, District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.successors import BENEFITS, get_entitlement, load_current_case, replace_grant
@@ -175,11 +175,11 @@ class TestMistakenReturn:
         await treasury.report(name_pay_list(district), (1, "paid"))
         before = await get_entitlement(district, grant), list_benefit_payments(await load_current_case(district, grant))
         await record_return(district, grant)
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         assert await undo_return(district, grant) is None
         assert (await get_entitlement(district, grant))["held"] == "returned"
         await confirm_requests(district)
-        await set_policy(district, "four-eyes", on=False)
+        await hold_requests(district, on=False)
         after = await get_entitlement(district, grant), list_benefit_payments(await load_current_case(district, grant))
         assert (after, await read_cabinet(district, grant)) == (before, ("0.00",) * 3)
         assert await undo_return(district, grant) == "no-return-to-cancel"
@@ -259,11 +259,11 @@ class TestTreasuryContradictsReturn:
         )
         await treasury.report(name_pay_list(district), (1, "paid"))
         assert "confirm-sent-back" in await get_offers(district, paid)
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         assert await send(district, paid, "sent-back/confirmation", payment=1, reference="7") is None
         assert await list_tasks(district) == [str(paid)]
         await confirm_requests(district)
-        await set_policy(district, "four-eyes", on=False)
+        await hold_requests(district, on=False)
         assert (await list_tasks(district), await pay_again(district, paid)) == ([], [(0, "1000.00")])
 
     async def test_treasurys_own_return_stands_until_an_executor_undoes_it(
@@ -283,7 +283,7 @@ class TestTreasuryContradictsReturn:
         await district.issue_pay_list()
         district.set_date(5, 5)
         await district.issue_pay_list()
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         await record_return(district, grant)
         await treasury.report(name_pay_list(district, 1), (1, "paid"))
         [path] = await get_waiting_paths(district)
@@ -337,7 +337,7 @@ class TestRepayments:
         return paid
 
     async def test_equal_instalments_both_count_under_four_eyes(self, district: District, owing: UUID) -> None:
-        await set_policy(district, "four-eyes", on=True)
+        await hold_requests(district)
         assert await send(district, owing, "returns", sum="200") is None
         district.set_date(4, 27)
         assert await send(district, owing, "returns", sum="200") is None

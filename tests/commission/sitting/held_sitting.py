@@ -37,9 +37,6 @@ class HeldSitting:
     def move_clock(self, moment: str) -> None:
         self.office.clock.at = local_time(f"2026-03-{moment}")
 
-    async def switch_policy_on(self, policy: str = "hearing") -> None:
-        await self.office.switch_policy(self.region.code, policy)
-
     async def record_votes(self, **refusal: Any) -> None:
         refusal = {"application": self.loser, "votes": "against", "reasons": "No premises.", "ground": GROUND} | refusal
         rows = [{"application": self.winner, "votes": "for"}, refusal]

@@ -135,7 +135,6 @@ async def test_member_removed_after_the_roll_call_cannot_vote(office):
 
 @pytest.fixture
 async def separate_duties(office):
-    await office.switch_policy(PROVIDER, "separate-duties")
     yield
     await office.switch_policy(PROVIDER, "separate-duties", on=False)
 

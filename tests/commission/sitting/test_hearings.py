@@ -43,7 +43,6 @@ async def sitting(office: CommissionDriver) -> HeldSitting:
 async def test_chair_approves_only_after_the_hearing_and_the_answer(sitting: HeldSitting) -> None:
     """Worked example 5, with an objection."""
     office = sitting.office
-    await sitting.switch_policy_on()
     await sitting.record_votes()
     hearing = await sitting.load_hearing()
     assert (hearing.object_until, hearing.refuse_from) == (
@@ -79,7 +78,6 @@ async def test_approval_is_the_chairs_work_only_when_no_hearing_blocks_it(sittin
     async def list_tasks() -> list[list[str]]:
         return [await sitting.list_current_tasks(account) for account in (ASEL, FARIDA)]
 
-    await sitting.switch_policy_on()
     await sitting.record_votes()
     await sitting.office.draft_and_sign_protocol(sitting.id)
     sitting.move_clock("26 18:00")
@@ -92,7 +90,6 @@ async def test_approval_is_the_chairs_work_only_when_no_hearing_blocks_it(sittin
 
 
 async def test_objection_is_the_secretarys_work_while_members_still_sign(sitting: HeldSitting) -> None:
-    await sitting.switch_policy_on()
     await sitting.record_votes()
     await sitting.office.draft_protocol(sitting.id)
     await sitting.object()
@@ -101,8 +98,6 @@ async def test_objection_is_the_secretarys_work_while_members_still_sign(sitting
 
 async def test_protocol_waits_for_the_time_from_the_delivery(office: CommissionDriver) -> None:
     sitting = await hold_sitting(office, json.loads(load_test_edition().text), "paper")
-    for policy in ("hearing", "delivery"):
-        await sitting.switch_policy_on(policy)
     await sitting.record_votes()
     digest = await office.draft_and_sign_protocol(sitting.id)
     sitting.move_clock("27 09:00")
@@ -119,7 +114,6 @@ async def test_protocol_waits_for_the_time_from_the_delivery(office: CommissionD
 
 
 async def test_objection_that_is_only_a_scan_can_be_read_and_answered(sitting: HeldSitting) -> None:
-    await sitting.switch_policy_on()
     await sitting.record_votes()
     await sitting.reply(ApplicantObjected, scans=("0" * 64,))
     [item] = await sitting.office.get_json(BOLAT, f"{sitting.path}/refused-items")
@@ -131,7 +125,6 @@ async def test_objection_that_is_only_a_scan_can_be_read_and_answered(sitting: H
 
 async def test_deferring_a_contested_item_lets_the_winner_go_on(sitting: HeldSitting) -> None:
     office = sitting.office
-    await sitting.switch_policy_on()
     await sitting.record_votes()
     await office.draft_protocol(sitting.id)
     await office.post_ok(FARIDA, f"{sitting.path}/items/{sitting.loser}/deferral", reason="The objection convinces.")
@@ -145,7 +138,6 @@ async def test_vote_from_before_the_policy_is_announced_without_losing_signature
     office = sitting.office
     await sitting.record_votes()
     digest = await office.draft_and_sign_protocol(sitting.id)
-    await sitting.switch_policy_on()
     assert (await sitting.approve(digest))["code"] == "not-heard-yet"
     assert "announce-vote" in await sitting.list_commands()
     for _ in range(2):
@@ -159,7 +151,6 @@ async def test_vote_from_before_the_policy_is_announced_without_losing_signature
 
 async def test_under_the_policy_a_refusal_needs_its_ground(sitting: HeldSitting) -> None:
     office, results = sitting.office, f"{sitting.path}/results"
-    await sitting.switch_policy_on()
     row = {"application": sitting.loser, "votes": "against", "reasons": "No premises."}
     problem = (await office.post(FARIDA, results, present=MEMBERS, items=[row])).json()
     assert (problem["code"], problem["errors"][0]["pointer"]) == ("refusal-ground-required", "/items/0/ground")
@@ -177,7 +168,6 @@ async def test_earlier_vote_without_a_ground_holds_the_protocol_until_one_is_nam
     office, reasons = sitting.office, f"{sitting.path}/corrections/{sitting.loser}/reasons"
     await sitting.record_votes(ground=None)
     digest = await office.draft_and_sign_protocol(sitting.id)
-    await sitting.switch_policy_on()
     assert (await sitting.approve(digest))["code"] == "refusal-ground-required"
     [item] = await office.get_json(FARIDA, f"{sitting.path}/refused-items")
     assert item["waits_for"] == "ground"
@@ -196,7 +186,6 @@ async def test_hearing_that_an_earlier_release_began_without_a_ground_is_complet
     intent = build_intended_refusal_event(case, "decide", "", "No premises.", work.now, sitting=UUID(sitting.id))
     work.record_integration_event(case.subject, intent)
     await work.commit()
-    await sitting.switch_policy_on()
     digest = await office.draft_and_sign_protocol(sitting.id)
     assert (await sitting.approve(digest))["code"] == "not-heard-yet"
     sitting.move_clock("27 09:00")
@@ -218,7 +207,6 @@ async def test_contract_is_neither_signed_nor_closed_while_a_correction_is_heard
     notice["steps"][0] |= {"code": "determine", "kind": "determine", "role": "head"}
     contract["steps"][0]["after"][1]["step"] = procedure["ends"][1]["after"][0]["step"] = "determine"
     sitting = await hold_sitting(office, edition)
-    await sitting.switch_policy_on()
     await sitting.record_votes()
     await office.sign_and_approve_protocol(sitting.id)
     decision, path = f"/determinations/{sitting.winner}", f"/contracts/{sitting.winner}"
@@ -232,7 +220,6 @@ async def test_contract_is_neither_signed_nor_closed_while_a_correction_is_heard
 
 async def test_mistaken_grant_can_be_corrected_while_another_item_is_heard(sitting: HeldSitting) -> None:
     office = sitting.office
-    await sitting.switch_policy_on()
     await sitting.record_votes()
     assert (await sitting.approve(await office.draft_and_sign_protocol(sitting.id)))["code"] == "not-heard-yet"
     announcement = (await sitting.load_hearing()).announcement.id
@@ -260,7 +247,6 @@ async def test_protocol_that_nobody_signs_is_drafted_only_after_the_hearing(offi
         for outcome in ("granted", "refused")
     ]
     sitting = await hold_sitting(office, edition)
-    await sitting.switch_policy_on()
     await sitting.record_votes()
     objection = await sitting.object()
     assert await office.post_refused(FARIDA, f"{sitting.path}/protocol") == "not-heard-yet"
@@ -274,7 +260,6 @@ async def test_protocol_that_nobody_signs_is_drafted_only_after_the_hearing(offi
 
 async def test_another_ground_or_count_is_announced_anew_and_a_grant_ends_the_hearing(sitting: HeldSitting) -> None:
     office, corrections = sitting.office, f"{sitting.path}/corrections/{sitting.loser}"
-    await sitting.switch_policy_on()
     await sitting.record_votes(votes={str(m): "for" if m == ERLAN else "against" for m in MEMBERS})
 
     async def correct(what: str, **fields: Any) -> int:
@@ -303,7 +288,6 @@ async def test_without_an_approval_the_last_signers_answer_waits(office: Commiss
     sitting = await hold_sitting(
         office, json.loads(json.dumps(edition).replace('"approve-protocol"', '"sign-protocol"'))
     )
-    await sitting.switch_policy_on()
     await sitting.record_votes()
     digest, protocol = await office.draft_and_sign_protocol(sitting.id), f"{sitting.path}/protocol"
 
@@ -399,7 +383,6 @@ async def test_refusal_without_a_hearing_is_reviewed_when_its_figure_is_correcte
 
 async def test_announcement_of_a_vote_stores_its_calculation(office: CommissionDriver) -> None:
     sitting = await hold_sitting_with_condition(office, "year_of(received) < 2000")
-    await sitting.switch_policy_on()
     await sitting.record_votes()
     calculation = (await sitting.load_hearing()).intent.calculation
     assert calculation

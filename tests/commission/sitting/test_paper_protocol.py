@@ -186,7 +186,6 @@ async def test_party_is_recognised_by_iin_and_the_approval_is_the_secretarys_tas
 @pytest.mark.typesets
 async def test_approval_on_paper_waits_for_the_hearing(office: CommissionDriver) -> None:
     held = await hold_sitting(office, json.loads(load_test_edition().text))
-    await held.switch_policy_on()
     await held.record_votes()
     digest, signers = await office.draft_protocol(held.id), [str(member) for member in MEMBERS if member != ASEL]
     assert await enter_scan(office, held.id, digest, members=signers, approved="true") == "not-heard-yet"
