@@ -4,7 +4,7 @@ from decimal import Decimal
 
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.grant_coverage import link_application_to_beneficiaries
-from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id, list_later_budget_years
+from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id, reaches_later_budget
 from services.commission.benefits.entitlement.updates import (
     apply_reasons_to_stop_benefit,
     load_or_open_budget,
@@ -41,7 +41,7 @@ async def _take_over_benefit(work: UnitOfWork, case: Case, takeover: Takeover, g
         year = gives.first.year
         by_payment_year = True
     else:
-        by_payment_year = bool(list_later_budget_years(rules, gives, year))
+        by_payment_year = reaches_later_budget(rules, gives, year)
     budget_id = get_yearly_budget_stream_id(case, year)
     entitlement = Entitlement(case.application, gives, decided_at, budget_id, by_payment_year=by_payment_year)
     if paid_at := find_time_of_old_payment(case):

@@ -48,12 +48,12 @@ class ReservationChange(NamedTuple):
     def apply_to(self, budget: YearlyBudget, at: datetime) -> None:
         """Raises InsufficientBudget.
 
-        A calculated payment of a coming year overdraws that year's budget until the head enters its amount.
+        A payment of a coming year overdraws that year's budget until the head enters its amount.
         """
         difference = self.differences[budget.id]
         if difference < 0:
             budget.release_reserved_money(self.application, -difference)
-        elif self.may_overdraw or (self.gives.schedule and budget.year > at.year and budget.awaits_amount):
+        elif self.may_overdraw or (budget.year > at.year and budget.awaits_amount):
             budget.reserve_spent_money(self.application, difference)
         else:
             budget.reserve_money(self.application, difference)

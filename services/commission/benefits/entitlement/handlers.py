@@ -174,21 +174,18 @@ async def _select_budget_year(
 ) -> tuple[int, bool]:
     """Return the year of the benefit's budget, and whether later years pay for their own months. Raises NoBudgetForYear.
 
-    A calculated payment always belongs to its own year, and needs no budget yet if that is after the decision's `year`.
+    A year after the decision's `year` needs no budget yet. A calculated payment of an earlier year belongs to that year.
     """
     if benefit.schedule and gives.budget:
         for needed in sorted({month.year for month in list_payment_months(benefit) if month.year <= year}):
             await _find_yearly_budget(work, case, gives, needed)
         return benefit.first.year, True
-    later_years = list_later_budget_years(gives, benefit, year)
-    for needed in (year, *later_years):
-        await _find_yearly_budget(work, case, gives, needed)
-    return year, bool(later_years)
+    await _find_yearly_budget(work, case, gives, year)
+    return year, reaches_later_budget(gives, benefit, year)
 
 
-def list_later_budget_years(gives: BenefitRules, benefit: Giving, year: int) -> list[int]:
-    """Return the years after `year` whose budgets pay for a part of the benefit."""
-    return sorted({month.year for month in list_payment_months(benefit) if month.year > year}) if gives.budget else []
+def reaches_later_budget(gives: BenefitRules, benefit: Giving, year: int) -> bool:
+    return bool(gives.budget) and any(month.year > year for month in list_payment_months(benefit))
 
 
 async def _create_or_reuse_entitlement(
