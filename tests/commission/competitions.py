@@ -156,7 +156,7 @@ class Competition:
         return await self.cancel_decision(application, after_complaint=True)
 
     async def sign_contract(self, application: UUID) -> None:
-        digest = await self.office.get_contract_digest(application)
+        digest = await self.office.complete_contract(application)
         for account, party in ((application, "applicant"), (HEAD, "provider"), (AGENCY, "financial-agency")):
             await self.office.post_ok(account, f"/contracts/{application}/signatures", party=party, digest=digest)
 
@@ -192,6 +192,9 @@ class Competition:
         return sitting
 
     async def approve_protocol(self, sitting: str) -> None:
+        await self.office.waive_hearings(
+            *(UUID(row["application"]) for row in (await self.get_ranking(sitting))["rows"])
+        )
         digest = await self.office.draft_protocol(sitting)
         for member in JURY[1:]:
             await self.office.post_ok(member, f"/sittings/{sitting}/protocol/signatures", digest=digest)

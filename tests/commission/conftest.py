@@ -3,7 +3,7 @@
 import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from datetime import timedelta
+from datetime import date, timedelta
 from uuid import UUID
 
 import httpx
@@ -11,6 +11,8 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from services.commission.main import app, build
+from shared.case.delivery import guard
+from shared.procedure.general_law import find_delivery_rule
 from tests.commission.office import (
     SECRET,
     STARTS_AT,
@@ -90,3 +92,9 @@ def granted(office: CommissionDriver, shared_grant: UUID) -> UUID:
 @pytest.fixture
 async def region(office: CommissionDriver) -> Region:
     return await open_region(office, json.loads(load_test_edition().text))
+
+
+@pytest.fixture
+def delivery_rule(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Apply today's rule of delivery to the drivers' cases, which are older than that rule."""
+    monkeypatch.setattr(guard, "find_delivery_rule", lambda _: find_delivery_rule(date.max))

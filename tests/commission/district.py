@@ -193,7 +193,8 @@ class District:
         response = (await self.office.post(EXECUTOR, f"{self.payments_path}/pay-lists", **fields)).json()
         return (
             []
-            if response.get("code") in ("nothing-due", "nobody-can-be-paid")
+            if response.get("code")
+            in ("nothing-due", "nobody-can-be-paid", "confirmation-outdated", "confirmation-already-closed")
             else await self.read_paid_sums(f"{self.payments_path}/pay-lists/{response['id']}")
         )
 

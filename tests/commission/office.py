@@ -11,11 +11,16 @@ from uuid import UUID, uuid4
 import httpx
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
+from reglament.demo.environment import make_fictional_iban
 from services.commission.payments.payment.confirmables import CONFIRMABLES
 from shared.case.case import Case
+from shared.case.disputes.hearing import find_latest_hearing
+from shared.case.money.payment_details import get_payment_details
 from shared.contracts import intake
 from shared.contracts.common import StepDone
+from shared.contracts.hearing import HearingWaived
 from shared.contracts.notification import ApplicantNotified
+from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
@@ -26,6 +31,8 @@ TOKEN_SIGNING_KEY = Ed25519PrivateKey.generate()
 SECRET = b"secret of the tests"
 PROCEDURE = "karaganda-2019/new-business-ideas"
 PROVIDER = "karaganda-region"
+PROVIDER_BIN = "100140000003"
+IBAN = "KZ86125KZT5004100100"
 PREFIX = "/api/commission/v1"
 
 RECEIVED_AT = datetime(2019, 11, 25, 4, tzinfo=UTC)
@@ -227,6 +234,29 @@ class CommissionDriver(ServiceDriver):
         application = await self.create_admitted_application(channel)
         await self.grant_on_paper(application)
         return application
+
+    async def waive_hearings(self, *applications: UUID) -> None:
+        """Let each applicant whose refusal is announced waive the hearing, so that it can be made at once."""
+        for application in applications:
+            if (hearing := find_latest_hearing(await self.load_case(application))) and hearing.is_open:
+                announcement = hearing.announcement.id
+                waiver = HearingWaived(
+                    happened_at=self.clock.at, announcement=announcement, handed_in_through="cabinet"
+                )
+                await self.deliver_event("intake", str(application), waiver)
+
+    async def complete_contract(self, application: UUID) -> str:
+        """Fill in the blanks of a contract that nobody has signed, and return its digest."""
+        case = await self.load_case(application)
+        if get_payment_details(case) is None:
+            payment = PaymentDetails(iban=Personal(person=case.person, text=IBAN))
+            given = ApplicantDetailsGiven(happened_at=self.clock.at, payment=payment)
+            await self.deliver_event("intake", str(application), given, case.person)
+        details = {"bin": PROVIDER_BIN, "address": "Әлиханов көшесі, 13", "account": make_fictional_iban(PROVIDER_BIN)}
+        requisites = {"provider": details, "financial-agency": {**details, "name": "Даму қоры"}}
+        response = await self.put(HEAD, f"/contracts/{application}/requisites", requisites=requisites)
+        assert response.is_success, response.text
+        return await self.get_contract_digest(application)
 
     async def get_contract_digest(self, application: UUID) -> str:
         return str((await self.get_json(HEAD, f"/contracts/{application}"))["digest"])

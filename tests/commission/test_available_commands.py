@@ -184,17 +184,17 @@ class TestMemberCommands:
 class TestContractCommands:
     async def test_each_party_is_offered_signing_only_once(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application(channel="paper")
+        digest = await office.complete_contract(application)
         path = f"/applications/{application}"
         parties = {
             account: await get_unblocked_command_names(office, account, path)
             for account in (HEAD, AGENCY, CLERK, BOLAT)
         }
         counter, head = (
-            {"record-signature", "decline-contract", "complete-contract"},
+            {"record-signature", "decline-contract"},
             {"sign-contract", "complete-contract"},
         )
         assert parties == {HEAD: head, AGENCY: {"sign-contract"}, CLERK: counter, BOLAT: set()}
-        digest = await office.get_contract_digest(application)
         await office.post_ok(HEAD, f"/contracts/{application}/signatures", party="provider", digest=digest)
         assert await get_unblocked_command_names(office, HEAD, path) == set()
 

@@ -536,13 +536,13 @@ class TestContract:
     ) -> None:
         _, application = approved
         office.clock.at = STARTS_AT + timedelta(hours=1)
-        digest = await office.get_contract_digest(application)
+        digest = await office.complete_contract(application)
         path = f"/contracts/{application}/signatures"
         assert await office.post_refused(HEAD, path, party="provider", digest=digest) == "step-not-open-yet"
 
     async def test_contract_signed_by_all_three_parties_ends_the_case(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application()
-        digest, path = await office.get_contract_digest(application), f"/contracts/{application}/signatures"
+        digest, path = await office.complete_contract(application), f"/contracts/{application}/signatures"
         await office.post_ok(application, path, party="applicant", digest=digest)
         await office.post_ok(HEAD, path, party="provider", digest=digest)
         await office.post_ok(AGENCY, path, party="financial-agency", digest=digest)
@@ -558,7 +558,7 @@ class TestContract:
     async def test_signature_may_state_an_earlier_signing_time(self, office: CommissionDriver) -> None:
         application, hour = await office.create_granted_application(), timedelta(hours=1)
         path, signed_at = f"/contracts/{application}/signatures", office.clock.at + hour
-        signing: dict[str, Any] = {"party": "provider", "digest": await office.get_contract_digest(application)}
+        signing: dict[str, Any] = {"party": "provider", "digest": await office.complete_contract(application)}
         assert await office.post_refused(HEAD, path, at=signed_at, **signing) == "in-the-future"
         office.clock.at += 2 * hour
         await office.post_ok(HEAD, path, at=signed_at, **signing)
@@ -568,14 +568,14 @@ class TestContract:
 
     async def test_signing_the_contract_again_changes_nothing(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application()
-        digest, path = await office.get_contract_digest(application), f"/contracts/{application}/signatures"
+        digest, path = await office.complete_contract(application), f"/contracts/{application}/signatures"
         await office.post_ok(HEAD, path, party="provider", digest=digest)
         before = await office.get_event_names(application)
         await office.post_ok(HEAD, path, party="provider", digest=digest)
         assert await office.get_event_names(application) == before
 
     async def test_contract_cannot_be_signed_for_another_party(self, office: CommissionDriver, granted: UUID) -> None:
-        digest, path = await office.get_contract_digest(granted), f"/contracts/{granted}/signatures"
+        digest, path = await office.complete_contract(granted), f"/contracts/{granted}/signatures"
         assert await office.post_refused(HEAD, path, party="financial-agency", digest=digest) == "wrong-role"
         for party in ("provider", "financial-agency"):
             assert await office.post_refused(granted, path, party=party, digest=digest) == "wrong-role"
@@ -584,14 +584,14 @@ class TestContract:
         self, office: CommissionDriver, granted: UUID
     ) -> None:
         stranger = uuid4()
-        digest, path = await office.get_contract_digest(granted), f"/contracts/{granted}/signatures"
+        digest, path = await office.complete_contract(granted), f"/contracts/{granted}/signatures"
         assert await office.post_refused(stranger, path, party="applicant", digest=digest) == "signs-for-another"
         response = await office.client.get(f"/api/commission/v1/contracts/{granted}", headers=office._headers(stranger))
         assert response.json()["code"] == "unknown-application"
 
     async def test_paper_applicant_signs_the_contract_with_a_scan(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application("paper")
-        digest = await office.get_contract_digest(application)
+        digest = await office.complete_contract(application)
         content = make_sample_scan_pdf("signed")
         refusal = await office.upload(EXECUTOR, f"/contracts/{application}/paper-signature", content, digest=digest)
         assert refusal.json()["code"] == "wrong-role"
@@ -609,7 +609,7 @@ class TestContract:
         self, office: CommissionDriver
     ) -> None:
         application = await office.create_granted_application("paper")
-        digest, path = await office.get_contract_digest(application), f"/contracts/{application}"
+        digest, path = await office.complete_contract(application), f"/contracts/{application}"
         pages = [make_sample_scan_pdf(f"page {number}") for number in range(21)]
         for files, code in (
             (pages, "too-many-files"),
@@ -633,7 +633,7 @@ class TestContract:
         self, office: CommissionDriver
     ) -> None:
         application = applicant = await office.create_granted_application("paper")
-        digest, path = await office.get_contract_digest(application), f"/contracts/{application}"
+        digest, path = await office.complete_contract(application), f"/contracts/{application}"
         wrong, extra, right = map(make_sample_scan_pdf, ("wrong", "extra", "right"))
 
         async def download(reader: UUID, **query: int) -> bytes | int:
@@ -663,9 +663,9 @@ class TestContract:
     async def test_scan_of_a_refused_signature_is_not_stored(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application("paper")
         path = f"/contracts/{application}/paper-signature"
+        early = {"digest": await office.complete_contract(application), "at": "2019-11-26T10:00:00+06:00"}
         response = await office.upload(CLERK, path, make_sample_scan_pdf("signed"), digest="0" * 64)
         assert response.json()["code"] == "contract-text-changed"
-        early = {"digest": await office.get_contract_digest(application), "at": "2019-11-26T10:00:00+06:00"}
         response = await office.upload(CLERK, path, make_sample_scan_pdf("signed"), **early)
         assert response.json()["code"] == "before-its-ground"
         scan = hashlib.sha256(make_sample_scan_pdf("signed")).hexdigest()
@@ -700,6 +700,7 @@ class TestContract:
         path = f"/contracts/{application}/signatures"
         assert await office.post_refused(HEAD, path, party="provider", digest=digest) == "contract-over"
 
+    @pytest.mark.usefixtures("delivery_rule")
     async def test_time_to_sign_runs_from_the_invitations_delivery(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application("paper")
         case, path = await office.load_case(application), f"/contracts/{application}/closure"
@@ -713,6 +714,7 @@ class TestContract:
         office.clock.at += timedelta(seconds=1)
         await office.post_ok(HEAD, path, reason="unsigned")
 
+    @pytest.mark.usefixtures("delivery_rule")
     async def test_online_winner_who_is_told_late_still_has_time_to_sign(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application("portal")
         sitting = await office.convene_sitting(application)

@@ -107,7 +107,7 @@ class TestContractDocument:
         await office.deliver_event("intake", str(HEAD), named)
         path = f"/contracts/{application}"
         assert "Гүлнар Омарова" not in extract_pdf_text((await office.get_ok(HEAD, f"{path}/paper")).content)
-        digest = await office.get_contract_digest(application)
+        digest = await office.complete_contract(application)
         await office.post_ok(HEAD, f"{path}/signatures", party="provider", digest=digest)
         assert "Гүлнар Омарова" in extract_pdf_text((await office.get_ok(HEAD, f"{path}/paper")).content)
 
@@ -150,9 +150,9 @@ class TestVerificationCode:
     @pytest.mark.typesets
     async def test_a_contract_opens_once_all_parties_have_signed(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application()
-        path, place = f"/contracts/{application}", f"contract/{application}"
+        digest = await office.complete_contract(application)
+        path, place = f"/contracts/{application}", f"contract/{application}#2"
         assert (await self.open_by_code(office, place, f"{path}/paper")).json()["code"] == "not-complete-yet"
-        digest = await office.get_contract_digest(application)
         for account, party in ((application, "applicant"), (HEAD, "provider"), (AGENCY, "financial-agency")):
             await office.post_ok(account, f"{path}/signatures", party=party, digest=digest)
         response = await self.open_by_code(office, place, f"{path}/paper")

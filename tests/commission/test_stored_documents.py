@@ -77,6 +77,7 @@ async def test_the_signed_text_names_the_protocol_and_each_annex(office, sitting
 async def test_signing_a_contract_only_appends_a_signature_sheet(office, sitting):
     await office.sign_and_approve_protocol(sitting.id)
     await office.notify_applicant(sitting.first, "granted")
+    await office.complete_contract(sitting.first)
     path = f"/contracts/{sitting.first}"
     contract, unsigned = await office.get_json(HEAD, path), await sitting.get_pdf(f"{path}/paper")
     assert json.loads(contract["text"])["file"] == hash_unsigned_part(unsigned)

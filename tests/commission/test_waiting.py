@@ -140,7 +140,7 @@ class TestContractTask:
             w: [p] for w, p in parties.items()
         }
         assert by_account[HEAD][0]["href"] == f"/api/commission/v1/contracts/{application}"
-        digest = await office.get_contract_digest(application)
+        digest = await office.complete_contract(application)
         await office.post_ok(HEAD, f"/contracts/{application}/signatures", party="provider", digest=digest)
         assert [await get_task_kinds(office, account, application) for account in (HEAD, AGENCY)] == [
             [],

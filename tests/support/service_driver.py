@@ -196,10 +196,6 @@ class ServiceDriver:
         named = intake.OfficialNamed(happened_at=self.clock.at, called=Personal(person=account, text=name))
         await self.deliver_event("intake", str(account), named)
 
-    async def switch_policy(self, provider: str, policy: str, *, on: bool = True) -> None:
-        event = intake.PolicySet(happened_at=self.clock.at, provider=provider, policy=policy, on=on)
-        await self.deliver_event("intake", "policies", event)
-
     async def ask_to_withdraw(self, application: UUID) -> None:
         asked = intake.WithdrawalRequested(happened_at=self.clock.at, asked_through="cabinet")
         await self.deliver_case_event("intake", application, lambda _: asked)

@@ -195,7 +195,7 @@ def test_raise_after_a_smaller_successor_takes_nothing_from_the_closed_year() ->
 
 
 @pytest.mark.parametrize(("by_payment_year", "years"), [(True, [1100, 1200]), (False, [2300, 0])])
-def test_voluntary_return_frees_the_first_year_under_either_policy(by_payment_year, years) -> None:
+def test_voluntary_return_frees_the_first_year_whichever_years_pay(by_payment_year, years) -> None:
     first = pay(grant(NOVEMBER_TO_FEBRUARY, by_payment_year=by_payment_year), [600, 600])
     chain = succeed(Chain(first, NOW), NOVEMBER_TO_FEBRUARY)
     chain.repay(100, is_voluntary=True)

@@ -35,7 +35,7 @@ async def test_cancelled_stop_refunds_what_was_repaid(case):
     assert (await office.get_json(EXECUTOR, case.entitlement))["due"] == "1000.00"
 
 
-async def test_under_four_eyes_a_second_official_confirms_the_resumption(case):
+async def test_second_official_confirms_the_resumption(case):
     office = case.office
     complaint = await complain(office, case.id, "stop")
     await case.office.hold_requests(case.provider)

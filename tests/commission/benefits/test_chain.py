@@ -297,7 +297,9 @@ class TestStops:
         assert await district.get_reserved_and_owed() == ("900.00", "0.00")
         assert await stop(district, grant, "moved-away", "2016-06-15") == "stop-was-quashed"
 
-    async def test_death_quashed_behind_another_stop_is_retracted_on_the_person(self, district: District) -> None:
+    async def test_death_quashed_behind_another_stop_is_lifted_for_the_person_by_an_executor(
+        self, district: District
+    ) -> None:
         office, grant = district.office, await district.create_grant(0, "monthly", count="100")
         other = await district.create_grant(0, "index")
         district.set_date(6, 20)
@@ -305,6 +307,8 @@ class TestStops:
         filed = await complain(office, grant, "stop")
         await stop(district, grant, "institution", "2016-05-15")
         await decide(office, grant, filed)
+        assert await list_stopped(district, grant, other) == [True, True]
+        assert await district.lift_circumstance(0, "mistaken") is None
         assert await list_stopped(district, grant, other) == [True, False]
 
     async def test_blocked_resumption_is_awaited_again_after_another_stop(self, district: District) -> None:

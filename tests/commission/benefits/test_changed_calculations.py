@@ -80,7 +80,11 @@ async def test_rejected_departure_waits_again_once_money_is_due(district: Distri
     assert await answer_request(district, "rejection", reason="-") is None
     if has_successor:
         application = await replace_grant(district, application, "plain")
+    await hold_requests(district)
     await district.lift_circumstance(0, "mistaken")
+    [lifting] = await get_waiting_paths(district)
+    await district.office.post_ok(HEAD, f"{lifting}/approval")
+    await hold_requests(district, on=False)
     assert await send(district, f"/entitlements/{application}/payments") == "departure-not-confirmed"
     assert await answer_request(district, "approval") is None
     assert await district.issue_pay_list() == [(0, "700.00")]
@@ -172,7 +176,7 @@ async def test_stated_sum_is_replaced_only_on_request(district: District) -> Non
     assert await recalculate(district, successor, "2016-05-01", rate="200") == "stated-sum-would-be-replaced"
 
 
-async def raise_under_four_eyes(district: District) -> UUID:
+async def raise_unconfirmed(district: District) -> UUID:
     application = await apply(district, rate="900")
     assert await grant(district, application, "plain") is None
     await hold_requests(district)
@@ -183,7 +187,7 @@ async def raise_under_four_eyes(district: District) -> UUID:
 
 
 async def test_raise_is_not_paid_until_a_second_official_confirms_it(district: District) -> None:
-    application = await raise_under_four_eyes(district)
+    application = await raise_unconfirmed(district)
     [seen] = await get_waiting_paths(district)
     assert await recalculate(district, application, "2016-04-01", rate="9500") is None
     assert await send(district, f"{seen}/approval") == "confirmation-already-closed"
@@ -203,7 +207,7 @@ async def test_raise_is_not_paid_until_a_second_official_confirms_it(district: D
 
 
 async def test_successor_waits_for_the_raise_that_it_keeps(district: District) -> None:
-    successor = await replace_grant(district, await raise_under_four_eyes(district), "plain")
+    successor = await replace_grant(district, await raise_unconfirmed(district), "plain")
     await hold_requests(district, on=False)
     assert await district.issue_pay_list() == [(0, "900.00")]
     assert await send(district, f"/entitlements/{successor}/payments") == "raise-not-confirmed"

@@ -1,4 +1,4 @@
-"""When a debt may be withheld under the policy `delivery`. The benefit is 600 tenge a month, and April is paid."""
+"""When a debt may be withheld. The benefit is 600 tenge a month, and April is paid."""
 
 from datetime import UTC, datetime
 from uuid import UUID
@@ -16,6 +16,8 @@ from tests.commission.office import EXECUTOR, CommissionDriver
 from tests.commission.revocations import AT, complain, decide, demand_part
 from tests.commission.successors import grant, load_current_case, replace_grant
 
+pytestmark = pytest.mark.usefixtures("delivery_rule")
+
 
 @pytest.fixture
 async def district(office: CommissionDriver) -> District:
@@ -24,8 +26,7 @@ async def district(office: CommissionDriver) -> District:
 
 @pytest.fixture
 async def paid(district: District) -> UUID:
-    application = await pay_april(district, withheld=True)
-    return application
+    return await pay_april(district, withheld=True)
 
 
 async def record_hand_over(district: District, application: UUID, notice: UUID, way: str, at: datetime) -> None:

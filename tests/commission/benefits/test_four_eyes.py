@@ -1,4 +1,4 @@
-"""Under the policy `four-eyes`, commands about money wait for a second official."""
+"""Commands about money wait for a second official."""
 
 from typing import Any
 from uuid import uuid4
@@ -140,7 +140,7 @@ async def test_list_of_people_is_paid_and_returned_only_with_confirmation(distri
     assert (await office.get_json(EXECUTOR, f"/entitlements/{share}"))["held"] == "returned"
 
 
-async def test_only_a_repeated_repayment_replaces_a_waiting_one_even_once_the_policy_is_off(district: District) -> None:
+async def test_only_a_repeated_repayment_replaces_a_waiting_one(district: District) -> None:
     office, path = district.office, f"/entitlements/{await district.create_grant(0)}"
     await draw_pay_list(district)
     await confirm_only_request(district)
@@ -154,8 +154,7 @@ async def test_only_a_repeated_repayment_replaces_a_waiting_one_even_once_the_po
     assert (await office.get_json(EXECUTOR, path))["owed"] == "300.00"
 
 
-async def test_deciders_correction_of_the_account_waits_under_separate_duties(district: District) -> None:
-    await hold_requests(district, on=False)
+async def test_deciders_correction_of_the_account_waits(district: District) -> None:
     office, grant = district.office, await district.create_grant(0)
     payment = PaymentDetails(iban=Personal(person=grant, text=IBAN))
     corrected = ApplicantDetailsGiven(happened_at=RECEIVED_AT, payment=payment, corrected_by=HEAD)

@@ -114,8 +114,8 @@ class TestRequisites:
         path, first_digest = f"/contracts/{application}", await office.get_contract_digest(application)
         commands = await self.find_commands(office, HEAD, application)
         asked = commands["complete-contract"]["form"]["properties"]["requisites"]
-        assert commands["sign-contract"]["caution"]["temporary"]
-        assert (commands["sign-contract"]["blocked"], asked["required"]) == (None, ["provider", "financial-agency"])
+        assert commands["sign-contract"]["blocked"]["temporary"]
+        assert asked["required"] == ["provider", "financial-agency"]
 
         details = {"bin": "100140000003", "address": "Әлиханов көшесі, 13", "account": self.IBAN}
         requisites = {"provider": details, "financial-agency": {**details, "name": "Даму қоры"}}
@@ -128,7 +128,7 @@ class TestRequisites:
 
         contract = await region.read_pdf(f"{path}/paper")
         assert (contract.count(self.IBAN), "Даму қоры" in contract, "____" in contract) == (3, True, False)
-        assert (await self.find_commands(office, HEAD, application))["sign-contract"]["caution"] is None
+        assert (await self.find_commands(office, HEAD, application))["sign-contract"]["blocked"] is None
         signature = {"party": "provider", "digest": first_digest}
         assert await office.post_refused(HEAD, f"{path}/signatures", **signature) == "contract-text-changed"
         await office.post_ok(
@@ -186,12 +186,13 @@ class TestRequisites:
         assert refused.json()["code"] == "account-needs-second-official"
         assert self.IBAN in str(others)
 
-    async def test_only_the_policy_makes_the_route_refuse_a_contract_with_blanks(self, region: Region) -> None:
+    async def test_contract_with_blanks_cannot_be_signed(self, region: Region) -> None:
         office, application = region.office, await region.grant()
         signature = {"party": "provider", "digest": await office.get_contract_digest(application)}
-        for is_on, status in ((True, 409), (False, 200)):
-            await office.switch_policy(region.code, "complete-contracts", on=is_on)
-            assert (await office.post(HEAD, f"/contracts/{application}/signatures", **signature)).status_code == status
+        assert (
+            await office.post_refused(HEAD, f"/contracts/{application}/signatures", **signature)
+            == "contract-has-blanks"
+        )
 
 
 async def test_operator_learns_whether_a_budget_is_set_but_not_its_amount(region: Region) -> None:

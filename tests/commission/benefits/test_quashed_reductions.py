@@ -89,7 +89,7 @@ async def test_undoing_leaves_out_the_months_of_a_new_application(district: Dist
     assert await district.get_reserved_and_owed() == ("4000.00", "0.00")
 
 
-async def test_undoing_is_a_raise_under_four_eyes(district: District, paid: UUID) -> None:
+async def test_undoing_is_a_raise_unconfirmed(district: District, paid: UUID) -> None:
     await hold_requests(district)
     await quash(district, paid, await reduce_and_complain(district, paid, 4, "400"))
     [request] = await get_waiting_paths(district)

@@ -10,7 +10,9 @@ import pytest
 from services.commission.decisions.review import subscription
 from services.intake.cases.takeover.claims import find_claim
 from services.intake.cases.takeover.projections import list_all_members
+from shared.case.disputes.reduction import find_reduction_hearing
 from shared.case.money.recalculations import find_household_of_month
+from shared.contracts.delivery import NoticeHandedOver
 from shared.contracts.intake import ApplicantErased, OfficialNamed
 from shared.contracts.personal import Personal
 from shared.contracts.successors import DecisionCancelled
@@ -307,6 +309,11 @@ async def test_lower_index_reduces_a_fixed_benefit_until_a_complaint_undoes_it(
     office.clock.at = datetime(2026, 3, 2, 5, tzinfo=UTC)
     assert await office.post_refused(HEAD, path, since="2016-05-01", reasons="-") == "index-applies-to-whole-benefit"
     await office.post_ok(HEAD, path, announce=True, **body)
+    assert await office.post_refused(HEAD, path, **body) == "notice-not-delivered-yet"
+    hearing, now = find_reduction_hearing(await load_current_case(district, family)), office.clock.at
+    assert hearing
+    record = NoticeHandedOver(happened_at=now, message=hearing.announcement.id, way="in-person", told_at=now)
+    await office.deliver_event("notification", str(family), record)
     assert await office.post_refused(HEAD, path, **body) == "reduction-not-heard-yet"
     offers = await office.get_json(HEAD, f"/applications/{family}/commands?command=recalculate-benefit")
     assert [offer["item"] for offer in offers] == [None, "review"]

@@ -1,4 +1,4 @@
-"""Under the policy `hearing`, false data stop only what is unpaid. The day is one on which the general law is known."""
+"""False data stop only what is unpaid. The day is one on which the general law is known."""
 
 from uuid import UUID
 
@@ -16,8 +16,7 @@ from tests.commission.successors import BENEFITS, grant, load_current_case, repl
 
 @pytest.fixture
 async def district(office: CommissionDriver) -> District:
-    district = await District(office, applicant_kind="citizen").set_up()
-    return district
+    return await District(office, applicant_kind="citizen").set_up()
 
 
 async def stop(district: District, application: UUID, ground: str = "unreliable-data") -> str | None:

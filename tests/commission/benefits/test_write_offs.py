@@ -41,7 +41,7 @@ async def test_write_off_ends_the_debt_but_frees_no_money(district: District) ->
     assert [(one["sum"], one["reason"]) for one in shown["write_offs"]] == [("500.00", "No estate")]
 
 
-async def test_decider_writes_nothing_off_under_separate_duties(district: District) -> None:
+async def test_decider_writes_nothing_off(district: District) -> None:
     office = district.office
     application = await pay_april(district)
     await stop_from(district, application, 4)

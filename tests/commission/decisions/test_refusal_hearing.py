@@ -91,18 +91,6 @@ async def test_withdrawal_ends_the_hearing(case):
     assert (await case.read_cabinet())["hearing"]["state"] == "lapsed"
 
 
-async def test_switching_the_policy_off_lifts_the_guard(case):
-    await case.switch_policy("hearing", on=False)
-    assert "answers" not in (await case.list_commands(HEAD))["refuse-service"]["form"]["properties"]
-    await announce(case)
-    await case.receive_objection()
-    await case.switch_policy("hearing", on=False)
-    assert await case.office.post_refused(HEAD, f"{case.decision}/announcements", **REFUSAL) == "hearing-not-required"
-    await case.office.post_ok(HEAD, f"{case.decision}/refusal", **REFUSAL)
-    [shown] = (await case.read_cabinet())["hearing"]["objections"]
-    assert (shown["answer"], shown["crossed"]) == (None, False)
-
-
 async def test_sending_back_to_the_body_ends_the_hearing(shared_office):
     office = shared_office
     case = await HardshipCase.register(office, remove_examination(build_hardship("referral")))

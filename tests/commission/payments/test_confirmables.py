@@ -34,8 +34,8 @@ ACTIONS_BEFORE_KIND = {
     "contract-repayment": ["contract-payment", "revocation"],
     "contract-write-off": ["contract-payment", "revocation"],
     "contract-reversal": ["contract-payment"],
-    "contract-restoration": ["revocation", "four-eyes", "ruling"],
-    "demand-lifting": ["contract-payment", "demand", "four-eyes", "withdrawal"],
+    "contract-restoration": ["revocation", "holding", "ruling"],
+    "demand-lifting": ["contract-payment", "demand", "holding", "withdrawal"],
 }
 
 
@@ -110,7 +110,7 @@ async def prepare_contract(office: CommissionDriver) -> tuple[District, Actions]
         "contract-write-off": partial(grant.record, "write-offs", sum="100", reason="-"),
         "contract-reversal": partial(grant.record, "reversals", entry=1, reason="-"),
         "revocation": partial(revoke, office, grant.application),
-        "four-eyes": grant.hold_requests,
+        "holding": grant.hold_requests,
         "ruling": partial(quash_revocation, office, grant.application),
         "contract-restoration": partial(office.post_ok, EXECUTOR, f"{grant.path}/restoration"),
         "demand": partial(demand_part, office, grant.application),

@@ -55,7 +55,6 @@ class TestAccount:
     async def test_clerk_is_told_that_the_missing_account_waits(self, office: CommissionDriver) -> None:
         grant = await win_grant(office, "paper", has_account=False)
         await grant.hold_requests()
-        await grant.switch_on("complete-contracts")
         await office.put(CLERK, f"{grant.path}/requisites", requisites={"applicant": {"account": IBAN}})
         commands = {c["name"]: c for c in await office.get_json(CLERK, f"/applications/{grant.application}/commands")}
         entering, signing = commands["complete-contract"], commands["record-signature"]
@@ -267,9 +266,8 @@ class TestEntries:
         await signed.confirm()
         assert await signed.get_money("paid", "due") == (ZERO, SUM)
 
-    async def test_decider_records_no_payment_under_separate_duties(self, signed: Grant) -> None:
+    async def test_decider_records_no_payment(self, signed: Grant) -> None:
         office = signed.office
-        await signed.switch_on("separate-duties")
         office.grants[ASEL] += office.grants[EXECUTOR]
         body = {"order": 1, "on": "2026-03-16", "reference": "PP-1"}
         assert await office.post_refused(ASEL, f"{signed.path}/payments", **body) == "decider-may-not-pay"
@@ -306,9 +304,8 @@ class TestDebt:
         await revoke(owing.office, owing.application)
         assert await self.get_posted(owing, "owed", "written_off") == ["500000.00", ZERO]
 
-    async def test_decider_writes_nothing_off_under_separate_duties(self, owing: Grant) -> None:
+    async def test_decider_writes_nothing_off(self, owing: Grant) -> None:
         office = owing.office
-        await owing.switch_on("separate-duties")
         office.grants[ASEL] += office.grants[EXECUTOR]
         assert await office.post_refused(ASEL, f"{owing.path}/write-offs", reason="-") == "decider-may-not-pay"
         assert await owing.record("write-offs", reason="-") is None
@@ -337,8 +334,8 @@ class TestDebt:
         assert (shown["outcome"], shown["sum"]) == ("returned", "100000.00")
 
 
-async def test_contracts_that_do_not_fit_together_wait_until_both_are_restored(signed: Grant) -> None:
-    """The contracts are for 600,000 and 300,000. A budget of 700,000 covers either."""
+async def test_contracts_are_restored_one_by_one(signed: Grant) -> None:
+    """The contracts are for 600,000 and 300,000. The executor's task lasts until both are restored."""
     office, competition = signed.office, signed.competition
     successor = Grant(
         competition, await competition.cancel_decision(signed.application, after_complaint=True, amount="900000.00")
@@ -349,6 +346,7 @@ async def test_contracts_that_do_not_fit_together_wait_until_both_are_restored(s
     for one in (signed, successor):
         await one.report("returned")
     await signed.set_budget("700000")
+    await signed.hold_requests()
     await quash_revocation(office, successor.application)
     waiting = (await office.get_json(HEAD, f"{signed.payments_path}/confirmations"))["waiting"]
     assert (len(waiting), await signed.get_reserved()) == (2, ZERO)

@@ -205,7 +205,7 @@ async def test_order_of_a_contract_stays_open_after_a_return(office: CommissionD
     application, treasury = await office.create_granted_application(), Treasury(office, (PROCEDURE,))
     order, contract = f"/orders/contracts/{application}", f"/contracts/{application}"
     await office.put(application, f"{contract}/requisites", requisites={"applicant": {"account": IBAN}})
-    digest = await office.get_contract_digest(application)
+    digest = await office.complete_contract(application)
     for signer, party in ((HEAD, "provider"), (AGENCY, "financial-agency"), (application, "applicant")):
         assert (await treasury.send("GET", order)).status_code == 404
         await office.post_ok(signer, f"{contract}/signatures", party=party, digest=digest)

@@ -12,6 +12,7 @@ from services.commission.payments.payment.confirmables import get_confirmable
 from shared.contracts.payment_details import ApplicantDetailsGiven
 from shared.contracts.personal import Personal
 from shared.identity.roles import AccountRoleGrant, Role
+from tests.commission.confirmations import list_values
 from tests.commission.district import IINS, District, wait_for_last_batch
 from tests.commission.lists import RECEIVED_AT
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
@@ -31,7 +32,7 @@ async def test_unbanked_people_of_every_batch_stay_due_and_go_on_a_later_pay_lis
     district.set_date(5, 5)
     await district.record_circumstance(2, "2016-05-02")
     [pay] = [c for c in await office.get_json(EXECUTOR, f"/applications/{listed}/commands") if c["name"] == "pay-list"]
-    assert (pay["says"][-1]["value"], pay["form"]["required"]) == ("3", ["unbanked"])
+    assert (list_values(pay)[-1], pay["form"]["required"]) == ("3", ["unbanked"])
     named = (await office.get_json(EXECUTOR, f"/lists/{listed}/unbanked"))["lines"]
     assert [IINS.index(line["number"]) for line in named] == [1, 4, 5]
     assert await district.pay_approved_list(listed) == [(0, "10605.00"), (3, "10605.00")]
@@ -85,7 +86,7 @@ async def test_returned_payment_waits_until_the_same_account_is_entered_again(di
     await office.post_ok(EXECUTOR, f"/entitlements/{grant}/sent-back", month="2016-04-01", reason="Счёт закрыт")
     assert await district.issue_pay_list() == []
     draw, *_ = await office.get_json(EXECUTOR, f"{district.payments_path}/commands")
-    assert ([line["value"] for line in draw["says"]], bool(draw["blocked"])) == (["0", "0", "1", "0.00"], True)
+    assert (list_values(draw), bool(draw["blocked"])) == (["0", "0", "1", "0.00"], True)
     await office.put(EXECUTOR, f"/entitlements/{grant}/account", iban=make_fictional_iban(IINS[0]))
     assert await district.issue_pay_list() == [(0, "5000.00")]
 
@@ -105,7 +106,7 @@ async def test_returned_payment_is_held_unless_another_account_was_entered_since
 async def get_confirmation_values(office: CommissionDriver, path: str, name: str) -> list[str]:
     await office.wait_until_processed()  # The values come from a read model.
     [command] = [offer for offer in await office.get_json(EXECUTOR, f"{path}/commands") if offer["name"] == name]
-    return [line["value"] for line in command["says"]]
+    return list_values(command)
 
 
 async def test_listed_account_that_returned_a_payment_is_held_until_it_is_confirmed(district: District) -> None:

@@ -17,6 +17,7 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.claim import YearlyBenefitClaim
 from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from shared.identity.roles import AccountRoleGrant, Role
+from tests.commission.confirmations import list_values
 from tests.commission.district import IINS, District, wait_for_last_batch
 from tests.commission.lists import RECEIVED_AT
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
@@ -82,7 +83,7 @@ class TestPayList:
             "items"
         ]
         draw, *_ = await shared_office.get_json(EXECUTOR, f"{district.payments_path}/commands")
-        assert (lacks["iin"], [line["value"] for line in draw["says"]]) == (IINS[1], ["1", "1", "0", "1000.00"])
+        assert (lacks["iin"], list_values(draw)) == (IINS[1], ["1", "1", "0", "1000.00"])
         assert await district.issue_pay_list() == [(0, "1000.00")]
 
     async def test_officials_of_other_providers_have_no_access_to_payments(
@@ -249,6 +250,12 @@ class TestCircumstance:
 
 
 class TestNoMonthIsGrantedTwice:
+    async def test_coming_year_without_a_budget_is_overdrawn(self, district: District) -> None:
+        """24 months of 1,000 tenge from April 2016 are nine in 2016, twelve in 2017 and three in 2018."""
+        await district.create_grant(0, "long")
+        budgets = [await district.office.get_json(HEAD, f"/budgets/{district.code}/{y}") for y in (2016, 2017, 2018)]
+        assert [budget["left"] for budget in budgets] == ["991000.00", "-12000.00", "-3000.00"]
+
     async def test_second_grant_starts_after_the_running_one(
         self, shared_office: CommissionDriver, district: District
     ) -> None:
@@ -522,7 +529,7 @@ async def test_pay_command_shows_the_number_of_payees_and_the_total(
     listed = await district.create_approved_list([0, 1, 2])
     await district.record_circumstance(1, "2016-04-15")
     [pay] = await shared_office.get_json(EXECUTOR, f"/applications/{listed}/commands")
-    assert [line["value"] for line in pay["says"]] == ["2", "21210.00"]
+    assert list_values(pay) == ["2", "21210.00"]
 
 
 async def test_blank_or_dash_is_refused_as_a_bank_account(shared_office: CommissionDriver, district: District) -> None:

@@ -336,7 +336,7 @@ class TestRepayments:
         await district.record_circumstance(0, "2016-04-15")
         return paid
 
-    async def test_equal_instalments_both_count_under_four_eyes(self, district: District, owing: UUID) -> None:
+    async def test_equal_instalments_both_count_while_they_wait(self, district: District, owing: UUID) -> None:
         await hold_requests(district)
         assert await send(district, owing, "returns", sum="200") is None
         district.set_date(4, 27)

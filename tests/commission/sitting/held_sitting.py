@@ -1,9 +1,14 @@
 """A test driver for a sitting whose refusals need a hearing."""
 
+import json
 from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
+import pytest
+
+from services.commission.sitting import grounds
+from services.commission.sitting.hearings import rules
 from shared.case.disputes.hearing import Hearing, find_latest_hearing
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.contracts.personal import Personal
@@ -13,6 +18,7 @@ from tests.commission.office import (
     FARIDA,
     MEMBERS,
     CommissionDriver,
+    load_test_edition,
 )
 from tests.commission.regions import Region, open_region
 from tests.support.law_today import local_time
@@ -41,6 +47,13 @@ class HeldSitting:
         refusal = {"application": self.loser, "votes": "against", "reasons": "No premises.", "ground": GROUND} | refusal
         rows = [{"application": self.winner, "votes": "for"}, refusal]
         await self.office.post_ok(FARIDA, f"{self.path}/results", present=MEMBERS, items=rows)
+
+    async def record_votes_as_earlier_release(self, **refusal: Any) -> None:
+        """It could close a vote against without a ground, and announced nothing."""
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(grounds, "is_refusal_ground_required", lambda *_: False)
+            patch.setattr(rules, "is_hearing_required", lambda *_: False)
+            await self.record_votes(**refusal)
 
     async def approve(self, digest: str) -> dict[str, Any]:
         body: dict[str, Any] = (await self.office.post(ASEL, f"{self.path}/protocol/approval", digest=digest)).json()
@@ -79,3 +92,15 @@ async def hold_sitting(office: CommissionDriver, edition: dict[str, Any], channe
     )
     office.clock.at = local_time("2026-03-19 12:00")
     return HeldSitting(region, office, sitting, winner, loser)
+
+
+def build_edition_decided_by_head() -> dict[str, Any]:
+    """Return the grant's edition in which the head decides after the commission, and the contract follows at once."""
+    edition: dict[str, Any] = json.loads(load_test_edition().text)
+    procedure = edition["procedure"]
+    for step in (step for action in procedure["actions"] for step in action["steps"] if step.get("automatic")):
+        step |= {"automatic": False, "role": "chancellery"}  # no notification service runs here to do it
+    notice, contract = procedure["actions"][-2:]
+    notice["steps"][0] |= {"code": "determine", "kind": "determine", "role": "head"}
+    contract["steps"][0]["after"][1]["step"] = procedure["ends"][1]["after"][0]["step"] = "determine"
+    return edition

@@ -71,7 +71,8 @@ async def test_ranking_stops_at_the_first_sum_that_does_not_fit_and_a_declined_g
     assert (await competition.get_ranking(sitting, BOLAT))["left"] == "702500.00"
     call = await competition.get_call()
     assert (call["earmarked"], call["reserved"]) == ("2297500.00", "0.00")
-    assert describe_competition_result(await office.load_case(c)) is None
+    assert describe_competition_result(await office.load_case(a)) is None
+    assert StandingResponse.model_validate(describe_competition_result(await office.load_case(c))).is_preliminary
     await competition.finish(sitting)
     standing = StandingResponse.model_validate(describe_competition_result(await office.load_case(c)))
     assert (standing.points, standing.place, standing.is_preliminary) == ("14.67", 3, False)

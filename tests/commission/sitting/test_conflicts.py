@@ -133,13 +133,6 @@ async def test_member_removed_after_the_roll_call_cannot_vote(office):
     await vote(office, item, {DANA: "for"})
 
 
-@pytest.fixture
-async def separate_duties(office):
-    yield
-    await office.switch_policy(PROVIDER, "separate-duties", on=False)
-
-
-@pytest.mark.usefixtures("separate_duties")
 async def test_member_who_checked_is_recused_but_signs(office):
     application = await office.create_registered_application()
     at = office.clock.at

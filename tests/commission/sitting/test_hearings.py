@@ -31,7 +31,7 @@ from tests.commission.office import (
     CommissionDriver,
     load_test_edition,
 )
-from tests.commission.sitting.held_sitting import GROUND, HeldSitting, hold_sitting
+from tests.commission.sitting.held_sitting import GROUND, HeldSitting, build_edition_decided_by_head, hold_sitting
 from tests.support.law_today import local_time
 
 
@@ -134,9 +134,9 @@ async def test_deferring_a_contested_item_lets_the_winner_go_on(sitting: HeldSit
     assert (await office.load_case(sitting.loser)).progress.get_open_step("convene")
 
 
-async def test_vote_from_before_the_policy_is_announced_without_losing_signatures(sitting: HeldSitting) -> None:
+async def test_vote_of_an_earlier_release_is_announced_without_losing_signatures(sitting: HeldSitting) -> None:
     office = sitting.office
-    await sitting.record_votes()
+    await sitting.record_votes_as_earlier_release()
     digest = await office.draft_and_sign_protocol(sitting.id)
     assert (await sitting.approve(digest))["code"] == "not-heard-yet"
     assert "announce-vote" in await sitting.list_commands()
@@ -149,24 +149,27 @@ async def test_vote_from_before_the_policy_is_announced_without_losing_signature
     assert len(list_refusal_announcements(case)) == 1
 
 
-async def test_under_the_policy_a_refusal_needs_its_ground(sitting: HeldSitting) -> None:
+async def test_refusal_needs_its_ground(sitting: HeldSitting) -> None:
     office, results = sitting.office, f"{sitting.path}/results"
     row = {"application": sitting.loser, "votes": "against", "reasons": "No premises."}
     problem = (await office.post(FARIDA, results, present=MEMBERS, items=[row])).json()
     assert (problem["code"], problem["errors"][0]["pointer"]) == ("refusal-ground-required", "/items/0/ground")
 
 
-async def test_refusal_without_a_ground_passes_without_the_policy(sitting: HeldSitting) -> None:
-    await sitting.record_votes(ground=None)
-    await sitting.office.sign_and_approve_protocol(sitting.id)
-    case = await sitting.office.load_case(sitting.loser)
+async def test_refusal_before_the_code_needs_neither_ground_nor_hearing(office: CommissionDriver) -> None:
+    application = await office.create_admitted_application()
+    sitting = await office.convene_sitting(application)
+    await office.begin_sitting(sitting)
+    await office.decide_item(sitting, application, *["against"] * len(MEMBERS))
+    await office.sign_and_approve_protocol(sitting)
+    case = await office.load_case(application)
     assert (refusal := find_refusal(case))
     assert "5.4" in describe_remedies_against_refusal(case, refusal)["basis"]["en"].replace("5(4)", "5.4")
 
 
 async def test_earlier_vote_without_a_ground_holds_the_protocol_until_one_is_named(sitting: HeldSitting) -> None:
     office, reasons = sitting.office, f"{sitting.path}/corrections/{sitting.loser}/reasons"
-    await sitting.record_votes(ground=None)
+    await sitting.record_votes_as_earlier_release(ground=None)
     digest = await office.draft_and_sign_protocol(sitting.id)
     assert (await sitting.approve(digest))["code"] == "refusal-ground-required"
     [item] = await office.get_json(FARIDA, f"{sitting.path}/refused-items")
@@ -180,7 +183,7 @@ async def test_earlier_vote_without_a_ground_holds_the_protocol_until_one_is_nam
 
 async def test_hearing_that_an_earlier_release_began_without_a_ground_is_completed(sitting: HeldSitting) -> None:
     office = sitting.office
-    await sitting.record_votes(ground=None)
+    await sitting.record_votes_as_earlier_release(ground=None)
     work = await office.node.begin_unit_of_work()
     case = await load_case(work, sitting.loser)
     intent = build_intended_refusal_event(case, "decide", "", "No premises.", work.now, sitting=UUID(sitting.id))
@@ -199,21 +202,14 @@ async def test_earlier_refusal_on_a_ground_that_was_not_law_yet_keeps_its_docume
 
 
 async def test_contract_is_neither_signed_nor_closed_while_a_correction_is_heard(office: CommissionDriver) -> None:
-    edition = json.loads(load_test_edition().text)
-    procedure = edition["procedure"]
-    for step in (step for action in procedure["actions"] for step in action["steps"] if step.get("automatic")):
-        step |= {"automatic": False, "role": "chancellery"}  # no notification service runs here to do it
-    notice, contract = procedure["actions"][-2:]
-    notice["steps"][0] |= {"code": "determine", "kind": "determine", "role": "head"}
-    contract["steps"][0]["after"][1]["step"] = procedure["ends"][1]["after"][0]["step"] = "determine"
-    sitting = await hold_sitting(office, edition)
+    sitting = await hold_sitting(office, build_edition_decided_by_head())
     await sitting.record_votes()
     await office.sign_and_approve_protocol(sitting.id)
     decision, path = f"/determinations/{sitting.winner}", f"/contracts/{sitting.winner}"
     await office.post_ok(HEAD, f"{decision}/grant")
     await office.post_ok(HEAD, f"{decision}/announcements", ground=GROUND, reasons="No premises.")
     office.clock.at = local_time("2026-04-20 10:00")
-    signature = {"party": "applicant", "digest": await office.get_contract_digest(sitting.winner)}
+    signature = {"party": "applicant", "digest": await office.complete_contract(sitting.winner)}
     assert await office.post_refused(sitting.winner, f"{path}/signatures", **signature) == "correction-being-heard"
     assert await office.post_refused(HEAD, f"{path}/closure", reason="Not signed.") == "correction-being-heard"
 
@@ -306,15 +302,10 @@ async def test_without_an_approval_the_last_signers_answer_waits(office: Commiss
     assert (await sitting.load_hearing()).objections[0].answer_text == "The lease has expired."
 
 
-async def test_without_the_policy_pages_require_the_ground_and_nothing_waits(sitting: HeldSitting) -> None:
+async def test_form_that_corrects_the_reasons_requires_the_ground(sitting: HeldSitting) -> None:
     await sitting.record_votes()
     form = (await sitting.list_commands())["correct-reasons"]["form"]
     assert ("ground" in form["required"], form["properties"]["ground"]["default"]) == (True, GROUND)
-    await sitting.office.sign_and_approve_protocol(sitting.id)
-    case = await sitting.office.load_case(sitting.loser)
-    assert find_latest_hearing(case) is None
-    assert (refusal := find_refusal(case))
-    assert refusal.ground == GROUND
 
 
 async def hold_sitting_with_condition(office: CommissionDriver, when: str, act: str | None = None) -> HeldSitting:
@@ -358,9 +349,7 @@ async def enter_mci(sitting: HeldSitting, tenge: str, since: date = date(2026, 1
 
 
 @pytest.mark.parametrize("is_reworded", [False, True])
-async def test_refusal_without_a_hearing_is_reviewed_when_its_figure_is_corrected(
-    office: CommissionDriver, is_reworded: bool
-) -> None:
+async def test_refusal_is_reviewed_when_its_figure_is_corrected(office: CommissionDriver, is_reworded: bool) -> None:
     """The MCI of 2026 is 4,325 tenge, so the ground holds until the figure is corrected to 5,000."""
     sitting = await hold_sitting_with_condition(office, "mci < 4500", act=f"act-{uuid4().hex[:8]}")
     rows = [
@@ -371,7 +360,10 @@ async def test_refusal_without_a_hearing_is_reviewed_when_its_figure_is_correcte
     if is_reworded:  # The day of this correction has another MCI, which the body did not use.
         await enter_mci(sitting, "4400.00", since=date(2026, 3, 20))
         sitting.move_clock("20 10:00")
-        await office.post_ok(FARIDA, f"{sitting.path}/corrections/{sitting.loser}/reasons", reasons="New", reason="-")
+        await office.post_ok(
+            FARIDA, f"{sitting.path}/corrections/{sitting.loser}/reasons", reasons="New", reason="-", ground="dated"
+        )
+    await office.waive_hearings(sitting.loser, sitting.winner)
     await office.sign_and_approve_protocol(sitting.id)
     for application in (sitting.loser, sitting.winner):
         await office.notify_applicant(application, "refused")

@@ -3,19 +3,21 @@
 import io
 import json
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import pytest
 from pypdf import PdfReader
 
 from reglament.demo.people import make_valid_iin_or_bin
+from services.commission.body.access import load_deciding_body
+from services.commission.body.domain import DecidingBodySeat
 from services.commission.duties import is_account_barred_from_paying_case
 from shared.case.loading import load_case
 from shared.contracts.commission import ProtocolApproved
 from shared.contracts.intake import OfficialNamed, Representative, RepresentativeNamed
-from shared.contracts.personal import Personal
+from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.commission.competitions import JURY, open_competition, split_total
 from tests.commission.office import (
@@ -37,6 +39,7 @@ pytestmark = pytest.mark.usefixtures("own_body")
 
 CHAIR_IIN, MEMBER_IIN = "800101300006", "800101400002"
 LATER_IIN = make_valid_iin_or_bin("80010140001")
+OTHER_IIN = make_valid_iin_or_bin("80010140003")
 SCAN = make_sample_scan_pdf("1")
 
 
@@ -87,7 +90,7 @@ async def body(office: CommissionDriver) -> PaperBody:
     await office.post_ok(OPERATOR, path, account=FARIDA, seat="secretary", since="2019-11-01", name="Фарида Омарова")
     body.chair = (await body.appoint("Әсел Нұрланова", "chair", iin=CHAIR_IIN))["id"]
     body.first = (await body.appoint("Болат Серіков", iin=MEMBER_IIN))["id"]
-    body.second = (await body.appoint("Дана Ахметова"))["id"]
+    body.second = (await body.appoint("Дана Ахметова", iin=LATER_IIN))["id"]
     return body
 
 
@@ -120,10 +123,10 @@ async def test_secretary_alone_makes_the_protocol_final(body: PaperBody) -> None
 
 
 async def test_nobody_counts_twice_and_the_quorum_holds(body: PaperBody) -> None:
-    assert (await body.appoint(" дана  ахметова"))["id"] == body.second
+    assert (await body.appoint(" дана  ахметова", iin=LATER_IIN))["id"] == body.second
     assert (await body.appoint("Б. Серіков", "deputy", iin=MEMBER_IIN))["id"] == body.first
-    assert (await body.appoint("Фарида Омарова"))["code"] == "member-has-account"
-    assert (await body.appoint("Ерлан Сағатов", "chair"))["code"] == "seat-taken"
+    assert (await body.appoint("Фарида Омарова", iin=OTHER_IIN))["code"] == "member-has-account"
+    assert (await body.appoint("Ерлан Сағатов", "chair", iin=OTHER_IIN))["code"] == "seat-taken"
     application = await body.office.create_admitted_application()
     path, rows = f"/sittings/{await body.convene(application)}/results", [{"application": application, "votes": "for"}]
     assert "quorum" in await body.office.post_refused(FARIDA, path, present=[body.chair], items=rows)
@@ -133,13 +136,22 @@ async def test_member_by_name_is_not_seated_again_by_account(body: PaperBody) ->
     office, path = body.office, f"/bodies/{body.office.body}"
     seat: dict[str, Any] = {"account": BOLAT, "seat": "member", "name": "Дана Ахметова", "since": "2019-11-20"}
     assert await office.post_refused(OPERATOR, f"{path}/appointments", **seat) == "member-seated-by-name"
+    await body.appoint("Ерлан Сағатов", iin=OTHER_IIN)
     await office.post_ok(OPERATOR, f"{path}/reliefs", account=body.second, seat="member", until="2019-11-20")
     await office.post_ok(OPERATOR, f"{path}/appointments", **seat)
 
 
-async def test_repeated_appointment_adds_the_iin(body: PaperBody) -> None:
-    assert (await body.appoint("Дана Ахметова", iin=LATER_IIN))["id"] == body.second
-    assert (await body.appoint("Д. Ахметова", "deputy", iin=LATER_IIN))["id"] == body.second
+async def test_repeated_appointment_adds_the_iin_that_an_earlier_release_left_out(body: PaperBody) -> None:
+    work, member = await body.office.node.begin_unit_of_work(), uuid4()
+    stored, key = await load_deciding_body(work, UUID(body.office.body)), derive_provider_encryption_key_id(PROVIDER)
+    await work.load_person_keys([key])
+    stored.appoint_without_account(
+        member, DecidingBodySeat.MEMBER, date(2019, 11, 1), Personal(person=key, text="Ерлан Сағатов"), None
+    )
+    work.save_aggregate(stored)
+    await work.commit()
+    assert (await body.appoint("Ерлан Сағатов", iin=OTHER_IIN))["id"] == str(member)
+    assert (await body.appoint("Е. Сағатов", "deputy", iin=OTHER_IIN))["id"] == str(member)
 
 
 async def test_no_scan_is_lost_and_a_page_can_be_added_to_a_final_protocol(body: PaperBody) -> None:
@@ -164,7 +176,7 @@ async def test_no_scan_is_lost_and_a_page_can_be_added_to_a_final_protocol(body:
 async def test_party_is_recognised_by_iin_and_the_approval_is_the_secretarys_task(body: PaperBody) -> None:
     office = body.office
     application = await office.create_admitted_application()
-    await body.appoint("Ерлан Сағатов")
+    await body.appoint("Ерлан Сағатов", iin=OTHER_IIN)
     await name_representative(office, application, MEMBER_IIN)
     sitting, digest = await body.decide(application)
     shown = await office.get_json(FARIDA, f"/sittings/{sitting}")
@@ -206,25 +218,15 @@ async def test_official_appointed_by_name_still_may_not_pay_their_decision(body:
         "intake", str(CLERK), OfficialNamed(happened_at=STARTS_AT, called=number, number=number), CLERK
     )
 
-    async def set_policy(is_on: bool) -> None:
-        await office.switch_policy(PROVIDER, "separate-duties", on=is_on)
-
-    await set_policy(True)
-    try:
-        assert (await body.appoint("Ерлан Сағатов"))["code"] == "member-number-required"
-        work = await office.node.begin_unit_of_work()
-        case = await load_case(work, application)
-        assert [await is_account_barred_from_paying_case(work, case, account) for account in (CLERK, FARIDA)] == [
-            True,
-            False,
-        ]
-    finally:
-        await set_policy(False)
+    assert (await body.appoint("Ерлан Сағатов"))["code"] == "member-number-required"
+    work = await office.node.begin_unit_of_work()
+    case = await load_case(work, application)
+    assert [await is_account_barred_from_paying_case(work, case, one) for one in (CLERK, FARIDA)] == [True, False]
 
 
 async def test_points_of_a_member_without_an_account_count_in_a_ranking(office: CommissionDriver) -> None:
     competition = await open_competition(office)
-    member = (await PaperBody(office).appoint("Дана Ахметова"))["id"]
+    member = (await PaperBody(office).appoint("Дана Ахметова", iin=LATER_IIN))["id"]
     application = await competition.apply("1000000.00")
     sitting = await competition.begin_sitting(application, present=(*JURY, member))
     await competition.enter_points(sitting, {application: (12, 12, 12)})

@@ -20,6 +20,7 @@ from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.intake_client import OTHER_IIN, PREFIX, SECRET
 from tests.intake.running_case import CITIZENS_PACKAGE, RunningCase, send_refused
 from tests.support.law_today import build_short_hardship, local_time
+from tests.support.upgrades import repeat_migration
 
 REASONS = {"reasons": "Ауданда тұратыны расталды."}
 
@@ -298,3 +299,14 @@ async def test_representative_objects_and_complains_until_the_power_ends(undecid
     case.move_clock("2026-05-06 10:00")
     assert await send_refused(representative, f"{complaint}/withdrawal", {}) == (403, "power-of-attorney-over")
     assert (await read_latest_complaint(case))["state"] == "registered"
+
+
+async def test_ended_case_keeps_the_last_day_that_an_earlier_release_counted(undecided, postgres, monkeypatch):
+    """The notice of 12 March has reached nobody."""
+    case = undecided
+    monkeypatch.setattr("shared.case.disputes.grievances.find_delivery", lambda *_: None)
+    await case.receive_decision("2026-03-11 10:00", ground="not-resident")
+    await case.receive_notice("2026-03-12 10:00", "determine-refused")
+    assert (await case.applicant.get(case.path))["complaints"] is None
+    await repeat_migration(postgres, case.counter.node.store, "intake/migrations/0019_old_notices.sql", "old_notices")
+    assert (await case.applicant.get(case.path))["complaints"]["last_days"] == {"decision": "2026-06-12"}
