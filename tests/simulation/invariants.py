@@ -99,7 +99,7 @@ async def check_offers(player: Player) -> None:
             ("take-stop-back", "benefit", is_running and known.kind != "list"),
         ):
             if is_possible and not player.reporter.is_budget_cut:
-                actor = "head" if command == "grant-service" else "substitute"
+                actor = "head" if place == "commission" else "substitute"
                 offers = await world.fetch_offers(actor, f"{place} {known.name}", partial(eq, command))
                 if all(offer["name"] != command for offer in offers):
                     player.reporter.oracle.miss(Fact(FACT_BY_COMMAND[command], world.today, known.name, {}))

@@ -7,8 +7,9 @@ import yaml
 
 MAX_LINE_LENGTH = 1000
 DECIDING_COMMANDS = (
-    "grant-service", "grant-departing", "grant-instead", "recalculate-list",
+    "grant-service", "grant-departing", "grant-instead",
     "intend-refusal", "intend-refusal-departing", "refuse-service", "refuse-departing", "refuse-instead",
+    "recalculate-benefit", "recalculate-list", "undo-reduction", "keep-benefit", "keep-refusal", "apply-corrected-figures",
 )  # fmt: skip
 
 
@@ -42,7 +43,7 @@ class Move:
     undo: bool = False
 
     def __post_init__(self) -> None:
-        is_decision = self.do in DECIDING_COMMANDS and self.at.startswith("commission")
+        is_decision = self.do in DECIDING_COMMANDS and not self.at.startswith("intake")
         object.__setattr__(self, "by", self.by or ("head" if is_decision else "official"))
 
 

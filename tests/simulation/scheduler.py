@@ -324,7 +324,7 @@ class Scheduler:
             )
             return step or (Move("wait", enter={"days": 7}), None)
         if find_open_reduction_hearing(loaded):
-            step = await self.progress.find_command("official", f"commission {case.name}", ("recalculate-benefit",))
+            step = await self.progress.find_command("head", f"commission {case.name}", ("recalculate-benefit",))
             return step if step and self.formulas.random() < 0.5 else (Move("wait", enter={"days": 7}), None)
         if proposal := self._propose_sum():
             return proposal
@@ -406,7 +406,7 @@ class Scheduler:
         weights[official, f"commission {case.name}"] = (
             1 if case.is_granted and progress.ended and case.kind != "calculated" else 6
         )
-        if progress.custodian == "commission" and case.kind not in CONTRACT_KINDS and not progress.ended:
+        if case.kind not in CONTRACT_KINDS and (case.kind == "calculated" or not progress.ended):
             weights["head", f"commission {case.name}"] = 6
         if not progress.ended:
             weights["official", f"{progress.custodian} {case.name}"] = 2

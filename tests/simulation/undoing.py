@@ -29,7 +29,7 @@ async def play_and_undo(player: Player, move: Move, offer: Json | None) -> bool:
         offer = None  # The pending events may withdraw it.
     await player.settle()
     is_first = not any(sent.move.do in (*UNDOING_COMMANDS, "send-registry") for sent in player.sent)
-    undoing = Move(UNDOING_COMMANDS[move.do], move.by, move.at)
+    undoing = Move(UNDOING_COMMANDS[move.do], move.by, move.at, hold=move.hold)
     returned = await _list_offered_payments(player, undoing)
     before = await read_balances(player.world)
     if not await player.play(replace(move, lag=0), offer):

@@ -2,6 +2,7 @@
 - {do: file-report, at: expertise A}
 - {do: grant-service, at: commission A}
 - {do: notify, at: notification A}
+- {do: cabinet, item: A}
 - {do: draw-pay-list, at: payments}
 - {do: figure, enter: {days: 90, tenge: '39000.50'}, lag: 1}
 - {do: recalculate-benefit, at: commission A, enter: {answers.income: '50000.50', announce: true}}

@@ -8,7 +8,7 @@
 - {do: satisfy-complaint, at: intake A}
 - {do: grant-service, at: commission A2}
 - {do: notify, at: notification A2}
-- {do: stop-payments, at: benefit A2, enter: {ground: unreliable-data, since: day+0}}
+- {do: stop-payments, at: benefit A2, enter: {ground: moved-away, since: day-38}}
 - {do: tell-circumstance, at: payments, enter: {number: person-1, ground: death, since: day+0}}
 - {do: complain, by: applicant, at: intake A2}
 - {do: satisfy-complaint, at: intake A2}

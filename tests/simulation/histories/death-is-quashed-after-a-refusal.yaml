@@ -3,6 +3,8 @@
 - {do: grant-service, at: commission A}
 - {do: wait, enter: {days: 30}}
 - {do: send-registry, at: payments, enter: {ground: death}}
+- {do: intend-refusal, at: commission A, enter: {ground: banned-by-court}}
+- {do: waive-hearing, by: applicant, at: intake A}
 - {do: refuse-instead, at: commission A, enter: {ground: banned-by-court}}
 - {do: notify, at: notification A}
 - {do: complain, by: applicant, at: intake A}

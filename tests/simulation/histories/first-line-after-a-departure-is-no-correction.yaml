@@ -3,7 +3,7 @@
 - {do: file-report, at: expertise A}
 - {do: grant-service, at: commission A}
 - {do: wait, enter: {days: 30}}
-- {do: stop-payments, at: benefit A, undo: true}
+- {do: stop-payments, at: benefit A, hold: true, undo: true}
 - {do: register, at: counter calculated, enter: {applicant.number: person-2, household: [person-3], project.title: B}, name: B}
 - {do: file-report, at: expertise B}
 - {do: grant-departing, at: commission B, hold: true}

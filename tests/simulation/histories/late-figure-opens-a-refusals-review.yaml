@@ -1,6 +1,8 @@
 - {do: wait, enter: {days: 94}}
 - {do: register, at: counter calculated, enter: {applicant.number: person-1}, name: A}
 - {do: file-report, at: expertise A, enter: {answers.income: '114000'}}
+- {do: intend-refusal, at: commission A}
+- {do: waive-hearing, by: applicant, at: intake A}
 - {do: refuse-service, at: commission A}
 - {do: notify, at: notification A}
 - {do: figure, enter: {days: 0, tenge: '39000.50'}}

@@ -2,7 +2,7 @@
 - {do: grant-service, at: commission A, enter: {what: living-alone, count: '2'}}
 - {do: notify, at: notification A}
 - {do: draw-pay-list, at: payments}
-- {do: stop-payments, at: benefit A, enter: {ground: unreliable-data}}
+- {do: stop-payments, at: benefit A, enter: {ground: moved-away, since: day-1}}
 - {do: record-return, at: benefit A}
 - {do: take-stop-back, at: benefit A}
 - {do: wait, enter: {days: 40}}

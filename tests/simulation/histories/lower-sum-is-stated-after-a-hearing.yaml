@@ -1,4 +1,5 @@
 - {do: register, at: counter calculated, enter: {applicant.number: person-1}, name: A}
+- {do: cabinet, item: A}
 - {do: file-report, at: expertise A}
 - {do: intend-refusal, at: commission A}
 - {do: wait, enter: {days: 7}}

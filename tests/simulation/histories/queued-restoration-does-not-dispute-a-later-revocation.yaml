@@ -2,6 +2,7 @@
 - {do: file-report, at: expertise A}
 - {do: grant-service, at: commission A}
 - {do: notify, at: notification A}
+- {do: cabinet, item: A}
 - {do: draw-pay-list, at: payments}
 - {do: intend-revocation, at: intake A}
 - {do: waive-hearing, by: applicant, at: intake A}

@@ -1,5 +1,7 @@
 - {do: register, at: counter calculated, enter: {applicant.number: person-1}, name: A}
 - {do: file-report, at: expertise A}
+- {do: intend-refusal, at: commission A}
+- {do: waive-hearing, by: applicant, at: intake A}
 - {do: grant-departing, at: commission A, enter: {departure_sum: '100'}}
 - {do: notify, at: notification A}
 - {do: recalculate-benefit, at: commission A, enter: {replace_stated: true}, hold: true}

@@ -6,6 +6,8 @@
 - {do: wait, enter: {days: 28}}
 - {do: register, at: counter calculated, enter: {applicant.number: person-2, project.income: '20000', household: [], project.title: A}, name: A}
 - {do: file-report, at: expertise A, enter: {answers.income: '114000'}}
+- {do: intend-refusal, at: commission A}
+- {do: waive-hearing, by: applicant, at: intake A}
 - {do: refuse-service, at: commission A}
 - {do: notify, at: notification A}
 - {do: wait, enter: {days: 35}}

@@ -3,7 +3,7 @@
 - {do: grant-service, at: commission A}
 - {do: notify, at: notification A}
 - {do: draw-pay-list, at: payments}
-- {do: stop-payments, at: benefit A, enter: {ground: unreliable-data}}
+- {do: stop-payments, at: benefit A, enter: {ground: contract-ended}}
 - {do: record-return, at: benefit A}
 - {do: complain, by: applicant, at: intake A}
 - {do: satisfy-complaint, at: intake A}

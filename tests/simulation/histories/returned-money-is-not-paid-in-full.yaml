@@ -1,6 +1,6 @@
 - {do: wait, enter: {days: 50}}
 - {do: spend, enter: {of: direct, sum: '200000', is_reversed: false}}
-- {do: take-over, enter: {of: direct, number: person-1, cash: true, kind: benefit, benefit: taught-at-home, decided_on: '2026-03-20', sum: '4325', paid_through: '2026-10-01', is_rejected: true}, name: A, lag: 2027030021}
+- {do: take-over, enter: {of: direct, number: person-1, cash: true, kind: benefit, benefit: taught-at-home, decided_on: '2026-03-20', sum: '4325', paid_through: '2026-10-01'}, name: A, lag: 2027030021}
 - {do: draw-pay-list, at: payments, lag: 460}
 - {do: record-voluntary-return, at: benefit A, enter: {sum: '4325'}}
 - {do: wait, enter: {days: 1}, lag: 132}

@@ -1,5 +1,6 @@
 # A stop's ground alone names the revocation, which no executor can undo.
 - {do: register, at: counter direct, enter: {applicant.number: person-1, project.happened_on: printed-today, household: [person-2], project.title: A}, name: A}
+- {do: cabinet, item: A}
 - {do: grant-service, by: colleague, at: commission A}
 - {do: notify, at: notification A}
 - {do: send-registry, at: payments}

@@ -6,5 +6,5 @@
 - {do: draw-pay-list, at: payments}
 - {do: stop-payments, by: colleague, at: benefit A}
 - {do: grant-service, at: commission A2}
-- {do: stop-payments, by: colleague, at: benefit A2, enter: {ground: unreliable-data, since: day-30}}
+- {do: stop-payments, by: colleague, at: benefit A2, enter: {ground: moved-away, since: day-30}}
 - {do: take-stop-back, at: benefit A2}

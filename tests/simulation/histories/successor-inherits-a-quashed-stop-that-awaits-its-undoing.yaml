@@ -3,7 +3,7 @@
 - {do: grant-service, at: commission A}
 - {do: notify, at: notification A}
 - {do: draw-pay-list, at: payments}
-- {do: stop-payments, by: colleague, at: benefit A, enter: {ground: unreliable-data}}
+- {do: stop-payments, by: colleague, at: benefit A, enter: {ground: moved-away, since: day-1}}
 - {do: record-return, by: colleague, at: benefit A}
 - {do: complain, by: applicant, at: intake A}
 - {do: register-complaint, at: intake A}
