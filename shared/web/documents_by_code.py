@@ -112,36 +112,21 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
     """
     router = APIRouter(prefix=f"{prefix}/papers/codes", tags=["papers"], dependencies=[Depends(allow_anyone)])
 
-    @router.get("/{code}", name="show", summary="Look up a document by a code in the URL", deprecated=True)
-    async def describe_document_by_code(request: Request, code: str, language: RequestLanguage) -> PaperShown:
-        """Use `POST /papers/codes/searches`, because proxies and browsers keep URLs."""
-        work = await get_service_node(request).begin_unit_of_work()
-        return await _summarize_document(work, *await _find_document_by_code(request, work, finders, code), language)
-
-    @router.get(
-        "/{code}/file",
-        name="read",
-        summary="Download a document by a code in the URL",
-        deprecated=True,
-        **PDF_ROUTE_OPTIONS,
-    )
-    async def download_document_by_code(request: Request, code: str) -> Response:
-        """Use `POST /papers/codes/downloads`, because proxies and browsers keep URLs."""
-        work = await get_service_node(request).begin_unit_of_work()
-        document, issued, _ = await _find_document_by_code(request, work, finders, code)
-        printed_code = derive_document_lookup_code(request.app.state.secret, issued.place)
-        return await serve_pdf(request, replace(document, code=printed_code), issued)
-
     @router.post("/searches", summary="Look up a document by its verification code", dependencies=READ_ONLY_POST)
     async def look_up_document(request: Request, lookup: DocumentLookup, language: RequestLanguage) -> PaperShown:
         """Return a summary of the document. No login is needed, because a 65-bit code cannot be guessed."""
-        return await describe_document_by_code(request, lookup.code, language)
+        work = await get_service_node(request).begin_unit_of_work()
+        found = await _find_document_by_code(request, work, finders, lookup.code)
+        return await _summarize_document(work, *found, language)
 
     @router.post(
         "/downloads", summary="Download the current PDF of a document", dependencies=READ_ONLY_POST, **PDF_ROUTE_OPTIONS
     )
     async def download_document(request: Request, lookup: DocumentLookup) -> Response:
-        return await download_document_by_code(request, lookup.code)
+        work = await get_service_node(request).begin_unit_of_work()
+        document, issued, _ = await _find_document_by_code(request, work, finders, lookup.code)
+        printed_code = derive_document_lookup_code(request.app.state.secret, issued.place)
+        return await serve_pdf(request, replace(document, code=printed_code), issued)
 
     return router
 

@@ -31,8 +31,6 @@ shared:
   GET /reads: public
   POST /papers/codes/searches: public no-example
   POST /papers/codes/downloads: public
-  GET /papers/codes/{code}: public no-example
-  GET /papers/codes/{code}/file: public no-example
   GET /applications/{application}/commands: logged-in
   POST /applications/{application}/extensions: officials institute-head
   POST /applications/{application}/suspension: officials institute-head

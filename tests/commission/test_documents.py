@@ -145,7 +145,9 @@ class TestVerificationCode:
     async def open_by_code(self, office: CommissionDriver, place: str, print_path: str) -> httpx.Response:
         """Print a document as an official, then request it anonymously by its verification code."""
         await office.get_ok(HEAD, print_path)
-        return await office.client.get(f"{PREFIX}/papers/codes/{derive_document_lookup_code(SECRET, place)}/file")
+        return await office.client.post(
+            f"{PREFIX}/papers/codes/downloads", json={"code": derive_document_lookup_code(SECRET, place)}
+        )
 
     @pytest.mark.typesets
     async def test_a_contract_opens_once_all_parties_have_signed(self, office: CommissionDriver) -> None:
@@ -185,7 +187,9 @@ class TestVerificationCode:
         await office.vault.delete_key(application)
         for (place, _), status in ((whole, 200), (annex, 404)):
             assert (
-                await office.client.get(f"{PREFIX}/papers/codes/{derive_document_lookup_code(SECRET, place)}/file")
+                await office.client.post(
+                    f"{PREFIX}/papers/codes/downloads", json={"code": derive_document_lookup_code(SECRET, place)}
+                )
             ).status_code == status
 
 

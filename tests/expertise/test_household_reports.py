@@ -42,7 +42,7 @@ async def test_reports_are_readable_by_case_readers_and_by_verification_code(
     assert "12 818,40 ₸" in extract_pdf_text(income)
     assert "Закон «О республиканском бюджете на 2015–2017 годы»" in extract_pdf_text(income)
     [code] = re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", extract_pdf_text(report))
-    by_code = await expertise.client.get(f"{expertise.prefix}/papers/codes/{code}/file")
+    by_code = await expertise.client.post(f"{expertise.prefix}/papers/codes/downloads", json={"code": code})
     head = expertise.create_official(Role.HEAD, PROVIDER)
     assert by_code.content == report == await download(expertise, head, listed[0])
     path = listed[0]["href"].removeprefix(expertise.prefix)

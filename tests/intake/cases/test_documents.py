@@ -65,7 +65,9 @@ class TestReceiptDocument:
         cabinet_code = (await counter.get(f"/applications/{application}/receipt")).json()["code"]
         pdf_text = extract_pdf_text((await counter.get(f"/applications/{application}/receipt/paper")).content)
         [code] = re.findall(r"grants\.example\.kz/papers#([0-9A-Z-]{15})", pdf_text)
-        lookup = await counter.client.get(f"{PREFIX}/papers/codes/{code.lower()}", headers={"Accept-Language": "ru"})
+        lookup = await counter.client.post(
+            f"{PREFIX}/papers/codes/searches", json={"code": code.lower()}, headers={"Accept-Language": "ru"}
+        )
         assert lookup.json() == {
             "cancelled": None,
             "is_revoked": False,
@@ -77,14 +79,18 @@ class TestReceiptDocument:
             "drawn": "2019-11-25",
             "signed": [],
         }
-        again = extract_pdf_text((await counter.client.get(f"{PREFIX}/papers/codes/{code}/file")).content)
+        again = extract_pdf_text(
+            (await counter.client.post(f"{PREFIX}/papers/codes/downloads", json={"code": code})).content
+        )
         assert code in again
         assert cabinet_code not in again
 
     async def test_unknown_or_unissued_verification_code_returns_404(self, counter: IntakeClient) -> None:
         unissued_code = derive_document_lookup_code(SECRET, f"receipt/{await counter.register_application()}")
         for code in (unissued_code, "00000-00000-000", "%20"):
-            assert (await counter.client.get(f"{PREFIX}/papers/codes/{code}")).status_code == 404
+            assert (
+                await counter.client.post(f"{PREFIX}/papers/codes/searches", json={"code": code})
+            ).status_code == 404
 
     @pytest.mark.typesets
     async def test_receipt_shows_the_cabinet_and_verification_urls(
@@ -144,7 +150,7 @@ class TestRefusalDocument:
         await counter.post(f"/applications/{application}/refusal", REFUSAL_BODY, Role.EXECUTOR)
         await counter.get(f"/applications/{application}/refusal/paper", Role.EXECUTOR)
         code = derive_document_lookup_code(SECRET, f"refusal/{application}")
-        assert (await counter.client.get(f"{PREFIX}/papers/codes/{code}/file")).status_code == 200
+        assert (await counter.client.post(f"{PREFIX}/papers/codes/downloads", json={"code": code})).status_code == 200
         last = (await counter.get("/openings", Role.AUDITOR, provider=None)).json()["items"][-1]
         assert (last["subject"], last["account"]) == (application, str(UUID(int=0)))
 

@@ -157,7 +157,9 @@ class TestReportCorrection:
         assert [(r["outcome"], r["findings"]) for r in state["reports"]] == [("positive", "До водозабора 500 м.")]
         assert list_step_messages(state)[-1]["text"].endswith("Why it was corrected: Не тот участок.")
         assert "Положительное" in await read_document_text(case, f"{at}/inspection/paper")
-        assert (await installation.http.get(f"{EXPERTISE}/papers/codes/{old_code}")).json()["code"] == "replaced"
+        assert (await installation.http.post(f"{EXPERTISE}/papers/codes/searches", json={"code": old_code})).json()[
+            "code"
+        ] == "replaced"
         await installation.wait_until_consistent(case.application)
         form = (await get_available_commands(case, "head", COMMISSION))["intend-refusal"]["form"]
         offered = {ground["const"] for ground in form["properties"]["ground"]["oneOf"]}
@@ -226,7 +228,9 @@ class TestDeterminationCorrection:
             "40\N{NO-BREAK SPACE}000 tenge"
             in list_step_messages(await notify_applicant(installation, case))[-1]["text"]
         )
-        assert (await installation.http.get(f"{COMMISSION}/papers/codes/{old_code}")).json()["code"] == "replaced"
+        assert (await installation.http.post(f"{COMMISSION}/papers/codes/searches", json={"code": old_code})).json()[
+            "code"
+        ] == "replaced"
         await installation.send_refused(
             await case.stage.get_client("head"),
             href,

@@ -185,8 +185,8 @@ async def check_documents(installation: Installation, driver: ExampleCaseDriver,
     for text in map(extract_typst_text, documents.values()):
         assert text[:13] == "ҮЛГІ · ОБРАЗЕЦ"[:13]
         [printed_code] = set(re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", text))
-        urls = [f"/api/{service}/v1/papers/codes/{printed_code}/file" for service in SERVICES]
-        answers = [await installation.http.get(url) for url in urls]
+        urls = [f"/api/{service}/v1/papers/codes/downloads" for service in SERVICES]
+        answers = [await installation.http.post(url, json={"code": printed_code}) for url in urls]
         assert sorted(answer.status_code for answer in answers) == [200, 404, 404, 404]
     sitting_documents = {"protocol", "protocol-annex"} if any(act.do == "sit" for act in example_case.acts) else set()
     report_documents = {
