@@ -36,9 +36,9 @@ agency-rights-nameless: {kk: Аты-жөнсіз және ЖСН-сіз, ru: Б�
 agency-rights-personal: {kk: Дербес деректермен, ru: С персональными данными, en: With personal data}
 agency-procedures: {kk: Рәсімдер, ru: Процедуры, en: Procedures}
 agency-procedures-hint:
-  kk: Ұйым тек осы рәсімдердің істерін көреді. Бағалау үшін рәсім қажет емес. Портал бүкіл кабинетті көреді, бірақ тек таңдалған рәсімдерде әрекет етеді, ал ешқайсысы таңдалмаса, барлығында әрекет етеді.
-  ru: Организация видит дела только этих процедур. Для оценок процедуры не нужны. Портал видит весь кабинет, но действует только в выбранных процедурах, а если не выбрана ни одна, то во всех.
-  en: The agency sees the cases of these procedures only. Evaluations need none. A portal sees the whole cabinet but acts only in the chosen procedures, or in all if none is chosen.
+  kk: Ұйым тек осы рәсімдердің істерін көреді. Бағалау үшін рәсім қажет емес. Портал бүкіл кабинетті көреді, бірақ тек таңдалған рәсімдерде әрекет етеді.
+  ru: Организация видит дела только этих процедур. Для оценок процедуры не нужны. Портал видит весь кабинет, но действует только в выбранных процедурах.
+  en: The agency sees the cases of these procedures only. Evaluations need none. A portal sees the whole cabinet but acts only in the chosen procedures.
 agency-delivery: {kk: Оқиғаларды жеткізу, ru: Доставка событий, en: Delivery of events}
 agency-delivery-how:
   kk: Ұйым оқиғаларды әрқашан өзі сұрап ала алады. Қосымша оларды жіберіп отыруға болады.

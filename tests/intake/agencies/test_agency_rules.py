@@ -76,6 +76,14 @@ class TestChanges:
         change(agency, rights=["cases"])
         assert agency.settings == make_agency().settings
 
+    def test_only_an_older_portal_stays_without_procedures(self) -> None:
+        agency = make_agency(**PORTAL)
+        with pytest.raises(refusals.AgencyNeedsProcedure):
+            change(agency, procedures=[])
+        agency.settings = agency.settings.model_copy(update={"procedures": ()})
+        change(agency, audience="other")
+        assert (agency.settings.audience, agency.settings.procedures) == ("other", ())
+
     def test_question_cannot_be_added_without_its_right(self) -> None:
         with pytest.raises(refusals.AnswersRightAndQuestionsGoTogether):
             change(make_agency(), questions=["alive"])
@@ -87,6 +95,7 @@ class TestChanges:
         ({"procedures": []}, refusals.AgencyNeedsProcedure),
         ({"rights": ["answers"]}, refusals.AnswersRightAndQuestionsGoTogether),
         ({"iin_claim": "uin"}, refusals.PortalRightAndSettingsGoTogether),
+        (PORTAL | {"procedures": []}, refusals.AgencyNeedsProcedure),
         (PORTAL | {"audience": None}, refusals.PortalRightAndSettingsGoTogether),
         (PORTAL | {"rights": ["cases"]}, refusals.PortalRightAndSettingsGoTogether),
     ],
@@ -96,7 +105,7 @@ def test_incoherent_settings_are_refused(fields: dict[str, Any], refusal: type[E
         validate_agency_settings(parse_command(**fields).build_settings())
 
 
-def test_portal_needs_no_procedure_and_only_its_signing_keys_are_kept() -> None:
+def test_only_a_portals_signing_keys_are_kept() -> None:
     published = [PUBLIC_JWK | {"x5c": ["AAAA"]}, {"kty": "RSA", "use": "enc", "alg": "RSA-OAEP"}]
     settings = parse_command(**PORTAL | {"procedures": [], "keys": {"keys": published}}).build_settings()
     validate_agency_settings(settings)

@@ -17,11 +17,6 @@ FORMER_SECRETS_LIFETIME = timedelta(days=1)
 """How long an agency's old secrets stay valid after a renewal, so that it can switch to the new ones without an outage."""
 NEW_SECRETS_READABLE_PERIOD = timedelta(minutes=5)
 """How long a retried request can still get an agency's newly issued secrets, in case the first response was lost."""
-PERMISSIONS_VALID_WITHOUT_PROCEDURE_LIST = frozenset({AgencyRight.EVALUATIONS, AgencyRight.PORTAL})
-"""The permissions that an agency can have even if its list of procedures is empty.
-
-If a portal's list is not empty, the portal may act only in the listed procedures.
-"""
 PORTAL_ID_TOKEN_SETTING_NAMES = ("issuer", "audience", "keys")
 OPTIONAL_PORTAL_SETTING_NAMES = ("iin_claim", "other_clients")
 _ACCOUNT_ID_NAMESPACE = UUID("0b9f6d0c-5a41-4d7e-8f0b-3c2a7e1d9a64")
@@ -150,7 +145,8 @@ class Agency(Aggregate):
     def change_settings(self, settings: AgencySettings) -> None:
         """Replace the agency's settings. If its webhook is paused, changing the webhook's URL also resumes it."""
         self._require_not_ended()
-        validate_agency_settings(settings)
+        is_unlimited_portal = self.has_right(AgencyRight.PORTAL) and not self.settings.procedures
+        validate_agency_settings(settings, is_unlimited_portal=is_unlimited_portal)
         if settings.hook != self.settings.hook and self.is_hook_paused:
             self._apply_hook_resumed()
         if settings != self.settings:
@@ -225,14 +221,15 @@ class Agency(Aggregate):
         self.portal_session = uuid5(self.portal_session, "next")
 
 
-def validate_agency_settings(settings: AgencySettings) -> None:
+def validate_agency_settings(settings: AgencySettings, *, is_unlimited_portal: bool = False) -> None:
     """Check that an agency's permissions and its other settings agree.
 
     Most permissions need a procedure. The permission `answers` needs questions, and the permission `portal` needs an
     issuer, an audience and keys. A setting that only one permission uses is refused if the agency lacks that
-    permission.
+    permission. A portal that an earlier release added without procedures acts in all, and may stay so.
     """
-    if not settings.procedures and not PERMISSIONS_VALID_WITHOUT_PROCEDURE_LIST.issuperset(settings.rights):
+    needing_none = {AgencyRight.EVALUATIONS, AgencyRight.PORTAL} if is_unlimited_portal else {AgencyRight.EVALUATIONS}
+    if not settings.procedures and not needing_none.issuperset(settings.rights):
         raise refusals.AgencyNeedsProcedure
     if (AgencyRight.ANSWERS in settings.rights) != bool(settings.questions):
         raise refusals.AnswersRightAndQuestionsGoTogether
