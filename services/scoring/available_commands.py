@@ -222,8 +222,7 @@ def _list_evaluation_review_commands(
         "approve-sheet",
         approve_evaluation_sheet,
         path_params,
-        preset_fields={"digest": sheet_to_sign.digest, "must_be_delivered": True},
-        example={"must_be_delivered": True},
+        preset_fields={"digest": sheet_to_sign.digest},
         summary_values={
             "points": f"{sheet_to_sign.figures.total} / {sheet_to_sign.figures.max}",
             "organisations": sheet_to_sign.figures.organisations,
@@ -243,7 +242,6 @@ def _list_evaluation_review_commands(
         "object-to-sheet",
         file_objection,
         path_params,
-        {"confirms_receipt": True},
         choices={"ground": grounds, "row": rows},
         schema={"scans": amend_field(scans, is_optional=True)},
     )

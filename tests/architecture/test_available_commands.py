@@ -66,8 +66,8 @@ PREFILLED_FIELDS = {
     "seat",
     "request",
 }
-PREFILLED_FIELDS |= {"announcement", "wanted", "must_be_delivered", "with_expert", "of"}
-PREFILLED_FIELDS |= {"replaces", "version_seen", "files_seen", "must_differ", "confirms_receipt"}
+PREFILLED_FIELDS |= {"announcement", "wanted", "with_expert", "of"}
+PREFILLED_FIELDS |= {"replaces", "version_seen", "files_seen", "must_differ"}
 PREFILLED_FIELDS |= {"only_own_units", "estimated", "obligation", "demand", "voluntary"}
 """Fields that the user never fills in, because the available command supplies them."""
 FIELDS_WITH_OWN_PAGE = {"values", "also_values"}

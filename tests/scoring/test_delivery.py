@@ -70,20 +70,12 @@ async def test_time_to_object_does_not_run_out_before_the_delivery(scoring: Scor
     assert await read_progress(scoring) == ("answer", "portal", "2023-05-03")
 
 
-async def test_timely_objection_shows_the_delivery_without_moving_the_deadline(scoring: ScoringHarness) -> None:
+async def test_objection_leaves_the_whole_time_to_object(scoring: ScoringHarness) -> None:
     set_day_of_april(scoring, 10)
     await scoring.send_ok(scoring.body_token, scoring.path("objections"), OBJECTION)
-    assert await read_progress(scoring) == ("answer", "portal", "2023-04-17")
+    assert await read_progress(scoring) == ("answer", "portal", "2023-04-24")
     token, paper = scoring.evaluator_token, {"on": "2023-04-04"}
     await scoring.expect_refusal(token, scoring.path("delivery"), paper, code="sheet-already-delivered")
-
-
-async def test_objection_on_the_pages_leaves_the_whole_time_to_object(scoring: ScoringHarness) -> None:
-    set_day_of_april(scoring, 10)
-    commands = {c["name"]: c for c in await scoring.get(scoring.path("commands"), token=scoring.body_token)}
-    preset = {"confirms_receipt": commands["object-to-sheet"]["form"]["properties"]["confirms_receipt"]["const"]}
-    await scoring.send_ok(scoring.body_token, scoring.path("objections"), OBJECTION | preset)
-    assert await read_progress(scoring) == ("answer", "portal", "2023-04-24")
 
 
 async def test_deadline_counts_from_the_recorded_day_of_paper_delivery(scoring: ScoringHarness) -> None:
@@ -93,7 +85,7 @@ async def test_deadline_counts_from_the_recorded_day_of_paper_delivery(scoring: 
         await scoring.expect_refusal(token, path, {"on": day}, code="delivery-day-impossible")
     await scoring.send_ok(token, path, {"on": "2023-04-10"})
     assert await read_progress(scoring) == ("body", "paper", "2023-04-24")
-    approval = {"digest": (await read_board_sheet(scoring))["digest"], "must_be_delivered": True}
+    approval = {"digest": (await read_board_sheet(scoring))["digest"]}
     await scoring.expect_refusal(token, scoring.path("approval"), approval, code="objections-may-come")
     await scoring.send_ok(token, path, {"on": "2023-04-04"})
     assert await read_progress(scoring) == ("approval", "paper", "2023-04-18")

@@ -110,7 +110,7 @@ def _list_chosen_sheets(batch: Batch, submitted: SubmittedTexts) -> Iterator[Cho
                 "compute-points": dict.fromkeys(computing),
                 "send-sheet": {"sending": None},
                 "record-sheet-delivery": {"delivery": {"on": day}},
-                "approve-sheet": {"approval": {"digest": sheet.digest, "must_be_delivered": True}},
+                "approve-sheet": {"approval": {"digest": sheet.digest}},
             }
             if day if batch.name == "record-sheet-delivery" else sheet.id in ticked:
                 yield ChosenSheet(body, part, sheet, commands[batch.name])

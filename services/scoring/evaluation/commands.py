@@ -56,9 +56,6 @@ class FileEvaluationObjection(Command):
     scans: tuple[Digest, ...] = Field(
         (), max_length=MAX_FILES_PER_DOCUMENT, description="Digests from `POST /evaluations/{evaluation}/documents`"
     )
-    confirms_receipt: bool = Field(
-        False, description="If no delivery is recorded, count the time to object from today instead of the sending"
-    )
 
 
 class RemoveObjectionScan(Command):
@@ -75,6 +72,3 @@ class AnswerObjection(Command):
 @published_as("Approve")
 class ApproveEvaluationSheet(Command):
     digest: Sha256HexDigest
-    must_be_delivered: bool = Field(
-        False, description="Refuse unless the sheet's delivery is recorded. Set it unless you tell the body yourself"
-    )

@@ -330,11 +330,11 @@ class Evaluation(Aggregate):
         if self.stage is not Stage.OPEN:
             self._apply_evaluation_reopened(by, reason, at)
 
-    def approve_sheet(self, by: UUID, digest: str, at: datetime, *, must_be_delivered: bool = False) -> None:
+    def approve_sheet(self, by: UUID, digest: str, at: datetime) -> None:
         """Approve the evaluation sheet, provided that its digest is still the one that the evaluator confirmed.
 
-        The objection period must be over and every objection must be answered. If an objection was upheld, the scores
-        must have been corrected. Without `must_be_delivered`, the caller answers for having told the body.
+        The sheet must be delivered, the objection period over and every objection answered. If one was upheld, the
+        scores must have been corrected.
         """
         if self.stage is Stage.APPROVED and self.approvals[-1].digest == digest:
             return
@@ -344,7 +344,7 @@ class Evaluation(Aggregate):
             raise ScoresChangedBeforeApproval(expected=digest_of(text))
         self._require_objections_answered()
         self._require_disputed_scores_corrected()
-        if must_be_delivered and self.awaits_delivery:
+        if self.awaits_delivery:
             raise SheetNotDelivered
         if not self.is_objection_period_over(at):
             raise ObjectionPeriodStillOpen(due=self.due)
