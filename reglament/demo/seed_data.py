@@ -92,6 +92,7 @@ async def ensure_subsistence_minimum_is_set(operator: Client, edition: Regulatio
                 "tenge": DEMO_SUBSISTENCE_MINIMUM_TENGE,
                 "since": f"{year}-01-01",
                 "source": DEMO_REFERENCE_AMOUNT_SOURCE,
+                "change_confirmed": True,
             }
             await operator.command(f"{LEGAL_ACTS_API_PATH}/{edition.act.code}/figures", figure_entry)
 
@@ -100,7 +101,7 @@ async def enter_figures_of_example_case(
     operator: Client, edition: RegulationEdition, example_case: ExampleCase
 ) -> None:
     for entered in example_case.figures:
-        entry = entered.model_dump(mode="json") | {"source": DEMO_REFERENCE_AMOUNT_SOURCE}
+        entry = entered.model_dump(mode="json") | {"source": DEMO_REFERENCE_AMOUNT_SOURCE, "change_confirmed": True}
         await operator.command(f"{LEGAL_ACTS_API_PATH}/{edition.act.code}/figures", entry)
 
 

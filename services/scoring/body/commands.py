@@ -50,4 +50,4 @@ class RegisterStateBody(Command):
     bin: BusinessIdNumber
     name: StateBodyNameTranslations
     kind: StateBodyKind
-    must_be_new: bool = Field(False, description="Refuse instead of renaming a body that has this BIN")
+    must_be_new: bool = Field(True, description="Send false to rename a body that has this BIN")

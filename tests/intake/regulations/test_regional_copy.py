@@ -131,7 +131,7 @@ async def test_form_shows_the_previous_figure_and_has_a_large_change_confirmed(c
 
 
 async def test_figure_before_the_first_known_one_is_compared_with_it(counter: IntakeClient) -> None:
-    body = {"figure": "mci", "since": "2000-01-01", "tenge": "999999", "source": "-", "change_confirmed": False}
+    body = {"figure": "mci", "since": "2000-01-01", "tenge": "999999", "source": "-"}
     response = await counter.post("/acts/sozak-2015/figures", body, Role.OPERATOR, provider=None)
     assert response.json()["code"] == "large-change-of-figure"
 

@@ -111,10 +111,8 @@ AddressText = Annotated[
     Field(min_length=1, max_length=300, pattern=STORABLE_TEXT_PATTERN, examples=["Шу ауылы, Абай көшесі, 14"]),
 ]
 NameConfirmation = Annotated[
-    bool | None,
-    Field(
-        description="If false, refuse an IIN that is known under a wholly different name. If true or absent, accept it"
-    ),
+    bool,
+    Field(description="A person has confirmed an IIN that is known under a wholly different name"),
 ]
 EffectiveTime = Annotated[
     PlausibleDatetime | None, Field(description="Legal time of an action first done on paper; defaults to now")
@@ -214,7 +212,7 @@ class RegisterApplication(Command):
     household: HouseholdInput = Field((), description="Household members, if the procedure needs them")
     payment: PaymentInput | None = Field(None, description="Without it, granted money stays due until it is entered")
     address: AddressText | None = Field(None, description="Where the applicant lives; a site commission goes there")
-    same_person: NameConfirmation = None
+    same_person: NameConfirmation = False
 
 
 class CorrectRegistration(Command):
@@ -264,7 +262,7 @@ class SetApplicantRepresentative(Command):
     """
 
     representative: RepresentativeInput | None = None
-    same_person: NameConfirmation = None
+    same_person: NameConfirmation = False
     documents: tuple[SubmittedDocumentInput, ...] = Field((), max_length=1)
 
 

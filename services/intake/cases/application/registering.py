@@ -69,7 +69,7 @@ async def register_application(
     """Register an application at the counter and return its id."""
     case, draft = await prepare_registration(work, secret, command, acting.caller)
     await require_caller_not_party_to_case(work, acting.identity, case)  # before a number is used up
-    if command.same_person is False:
+    if not command.same_person:
         people = {"applicant": command.applicant, "representative": command.representative}
         relatives = {f"household/{index}": relative for index, relative in enumerate(command.household)}
         named = [(f"/{place}/name", p.number, p.name) for place, p in (*people.items(), *relatives.items()) if p]

@@ -59,7 +59,7 @@ async def set_representative(
     validate_representative(
         representative, case.registered.applicant.number.text, case.calendar.to_local_date(work.now)
     )
-    if representative and command.same_person is False:
+    if representative and not command.same_person:
         await require_names_match_those_stored_for_iins(
             work, secret, [("/representative/name", representative.number, representative.name)]
         )

@@ -47,7 +47,7 @@ async def record_missing_documents_at_counter(
         raise SubmissionChannelNotAllowed(channel=submission.PAPER_CHANNEL, offered=procedure.channels)
     unknown = submission.check_unknown_documents(command.missing, edition)
     raise_combined_request_errors(error.attach_to_field("/missing") for error in unknown)
-    if command.same_person is False:  # With a wrong IIN, a stranger would find the record in their cabinet.
+    if not command.same_person:  # With a wrong IIN, a stranger would find the record in their cabinet.
         await require_names_match_those_stored_for_iins(work, secret, [("/name", command.number, command.name)])
     account = await accounts.get_or_open_account(work, secret, command.number)
     person = account.account

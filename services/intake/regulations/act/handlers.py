@@ -397,7 +397,7 @@ async def set_reference_amount(
     ):
         raise NotFound
     entered = await load_entered_reference_amounts(work, act)
-    if command.change_confirmed is False:
+    if not command.change_confirmed:
         require_small_change(find_previous_value(command.figure, command.since, entered), command.tenge)
     fields = command.model_dump(exclude={"change_confirmed"}) | {"tenge": f"{command.tenge:.2f}"}
     work.record_integration_event(
