@@ -167,6 +167,10 @@ values:
   answer-no: {kk: "Жоқ", ru: "Нет", en: "No"}
 
 problems:
+  checklist-not-answered:
+    title: {kk: Тексерудің кейбір сұрақтарына жауап жоқ, ru: Не на все вопросы проверки есть ответ, en: Some questions of the check have no answer}
+    detail: {kk: "Жауабы жоқ сұрақтар: {missing}.", ru: "Вопросы без ответа: {missing}.", en: "These have no answer: {missing}."}
+    fix: {kk: Барлық сұраққа жауап беріңіз., ru: Ответьте на все вопросы., en: Answer every question.}
   unknown-checklist-question:
     title: {kk: Тексеруде мұндай сұрақ жоқ, ru: В проверке нет такого вопроса, en: The check has no such question}
     detail: {kk: "Осы қызметтің сұрақтары: {known}.", ru: "Вопросы этой услуги: {known}.", en: "The questions of this service are: {known}."}

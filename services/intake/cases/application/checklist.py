@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from services.intake.cases.application.commands import AnswersChecklist
-from services.intake.cases.application.refusals import UnknownChecklistQuestion
+from services.intake.cases.application.refusals import ChecklistNotAnswered, UnknownChecklistQuestion
 from shared.case.case import Case
 from shared.contracts.intake import ChecklistAnswered
 from shared.contracts.personal import Personal
@@ -31,13 +31,16 @@ def record_checklist_answers(work: UnitOfWork, case: Case, command: AnswersCheck
     work.record_integration_event(case.subject, ChecklistAnswered(happened_at=at, answers=command.checklist, note=note))
 
 
+def require_whole_checklist(case: Case, command: AnswersChecklist) -> None:
+    questions = list_checklist_questions(case.edition)
+    if missing := [question.code for question in questions if question.code not in command.checklist]:
+        raise ChecklistNotAnswered(missing=missing)
+
+
 def add_checklist_to_form(
     offer: CandidateCommand, case: Case, language: Language, *, is_required: bool
 ) -> CandidateCommand:
-    """Return the command to admit or refuse an application, with the procedure's checklist questions added to its form.
-
-    `is_required` makes the answers mandatory in the form only. The API route accepts a request without them.
-    """
+    """Return the command to admit or refuse an application, with the procedure's checklist questions added to its form."""
     questions = list_checklist_questions(case.edition)
     if not questions:
         return replace(offer, preset_fields={**offer.preset_fields, "checklist": {}, "checklist_note": None})

@@ -309,7 +309,7 @@ class RecordMissedDocumentDeadline(Command):
 
 
 class AnswersChecklist(Command):
-    """Base class of the commands that admit or refuse an application. It holds optional answers to the checklist."""
+    """Base class of the commands that admit or refuse an application. An admission must answer the whole checklist."""
 
     checklist: dict[ProcedureDefinedCode, bool] = Field(
         default_factory=dict,

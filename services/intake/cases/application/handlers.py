@@ -8,7 +8,7 @@ from uuid import UUID
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application import submission
 from services.intake.cases.application.answer_corrections import correct_typed_answers, select_answers_fixed_at_handover
-from services.intake.cases.application.checklist import record_checklist_answers
+from services.intake.cases.application.checklist import record_checklist_answers, require_whole_checklist
 from services.intake.cases.application.commands import (
     AdmitApplication,
     AssignApplicationExecutor,
@@ -85,6 +85,7 @@ async def admit_application(
     step, at, application = await authorize_procedure_step(work, caller, case, "check", command.at)
     answers = await accept_answers_of_step(work, case, step, command.answers, may_be_missing=False)
     record_checklist_answers(work, case, command, at)
+    require_whole_checklist(case, command)
     people = await count_remaining_recipients(work, case)
     application.admit_application(step, at, people, pack_answers(case.person, answers))
     return save_application(work, application)

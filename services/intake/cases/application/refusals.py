@@ -215,6 +215,14 @@ class ScanRemoved(Refused):
     status = 410
 
 
+class ChecklistNotAnswered(Refused):
+    """An admission needs an answer to every question of the procedure's checklist."""
+
+    status = 422
+    field = "/checklist"
+    param_names = ("missing",)
+
+
 class UnknownChecklistQuestion(Refused):
     """The request answers a question that is not in the procedure's checklist."""
 
