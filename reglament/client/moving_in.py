@@ -25,7 +25,7 @@ async def import_table(
         preview = await client.command(f"{path}/tables/checks", files=files, data=data | {"page": str(page)})
         for charge in preview["budgets"]:
             charge["available"] = await _fetch_available_budget(client, provider, charge["year"])
-    if only_check or preview["digest"] is None:
+    if only_check or preview["digest"] is None or preview["unanswered"]:
         return preview | {"import": None}
     with track_progress("Importing", preview["new"], "rows") as progress:
         started = await client.command(f"{path}/tables", files=files, data=data | {"digest": preview["digest"]})

@@ -41,7 +41,8 @@ def import_office_table(
 ) -> None:
     """Import running cases, benefits, contracts, given help and spending from an office's table.
 
-    A FIELD is kind, service, benefit, step or settlement. With any problem, nothing is stored and the exit code is 2.
+    A FIELD is kind, service, benefit, step or settlement. With any problem, open question or guess, nothing is stored and
+    the exit code is 2.
     """
     from reglament.client.moving_in import import_table
 
@@ -58,7 +59,11 @@ def import_office_table(
         IMPORT_TIMEOUT_SECONDS,
     )
     print_result(result, as_json, lambda data: "\n".join([*_format_preview(data), _format_outcome(data)]))
-    if result["problems"] or (result["import"] and result["import"]["skipped"]):
+    if (
+        result["problems"]
+        or (result["new"] and result["unanswered"])
+        or (result["import"] and result["import"]["skipped"])
+    ):
         raise typer.Exit(2)
 
 
@@ -163,6 +168,9 @@ def _format_needed_codes(preview: Json) -> Iterator[str]:
 def _format_outcome(result: Json) -> str:
     if result["problems"]:
         return f"Problems: {len(result['problems'])}. Nothing was stored."
+    if result["new"] and result["unanswered"]:
+        how = "Use --answer for a question, and --column or --value to confirm a guess."
+        return f"Open questions and guesses: {result['unanswered']}. Nothing was stored. {how}"
     if (started := result["import"]) is None:
         return f"New rows: {result['new']}. Nothing was stored."
     if started["state"] == "awaiting-approval":

@@ -16,6 +16,10 @@ problems:
     title: {kk: "Жолдарда қателер бар", ru: "В строках есть ошибки", en: "The rows have problems"}
     detail: {kk: "Қателер саны: {problems}. Ештеңе көшірілген жоқ.", ru: "Ошибок: {problems}. Ничего не перенесено.", en: "Problems: {problems}. Nothing was imported."}
     fix: {kk: "Кестені тексеріп, көрсетілген жолдарды түзетіңіз.", ru: "Проверьте таблицу и исправьте указанные строки.", en: "Check the table and correct the listed rows."}
+  import-has-open-questions:
+    title: {kk: "Кесте бойынша жауапсыз сұрақтар бар", ru: "По таблице остались вопросы", en: "The table has open questions"}
+    detail: {kk: "Сұрақтар саны: {questions}. Ештеңе көшірілген жоқ.", ru: "Вопросов: {questions}. Ничего не перенесено.", en: "Open questions: {questions}. Nothing was imported."}
+    fix: {kk: "Кестені тексеріп, әр сұраққа жауап беріңіз және әр болжамды растаңыз.", ru: "Проверьте таблицу, ответьте на каждый вопрос и подтвердите каждое предположение.", en: "Check the table, answer every question and confirm every guess."}
   nothing-new-to-import:
     title: {kk: "Барлық жол бұрын көшірілген", ru: "Все строки уже перенесены", en: "Every row was imported earlier"}
     fix: {kk: "Ештеңе істеудің қажеті жоқ.", ru: "Ничего делать не нужно.", en: "There is nothing to do."}

@@ -5,6 +5,14 @@ from typing import ClassVar
 from shared.refusal import Refused
 
 
+class ImportHasOpenQuestions(Refused):
+    """Nothing was imported, because the table's preview has `questions` open questions or guesses."""
+
+    status = 422
+    field = "/matching"
+    param_names = ("questions",)
+
+
 class ImportHasWrongRows(Refused):
     """Nothing was imported, because the rows have `problems` problems. A check lists them."""
 

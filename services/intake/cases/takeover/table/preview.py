@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from itertools import chain
 
 from services.intake.cases.takeover import handlers
-from services.intake.cases.takeover.refusals import ImportHasWrongRows
+from services.intake.cases.takeover.refusals import ImportHasOpenQuestions, ImportHasWrongRows
 from services.intake.cases.takeover.results import CheckResult, RowFinding
 from services.intake.cases.takeover.schemas import describe_finding, list_budget_charges, list_totals
 from services.intake.cases.takeover.table import refusals
@@ -50,12 +50,15 @@ def _compute_preview_digest(secret: bytes, table: UploadedTable, result: CheckRe
 async def confirm_table(
     work: UnitOfWork, acting: ActorContext, provider: str, table: UploadedTable, digest: str
 ) -> str:
-    """Raises ImportHasWrongRows, PreviewIsOutdated or NothingNewToImport."""
+    """Raises ImportHasWrongRows, ImportHasOpenQuestions, PreviewIsOutdated or NothingNewToImport."""
     checked = await check_table(work, acting, provider, table)
     if problems := len(table.outcome.problems) + len(checked.problems) + len(checked.result.problems):
         raise ImportHasWrongRows(problems=problems)
     if checked.result.new_rows and digest != _compute_preview_digest(acting.secret, table, checked.result):
         raise refusals.PreviewIsOutdated
+    preview = build_table_preview(table, checked, acting.secret, acting.caller.language, "all", 1)
+    if checked.result.new_rows and preview.unanswered:
+        raise ImportHasOpenQuestions(questions=preview.unanswered)
     left_out = collect_left_out(table, checked.outcomes)
     return await handlers.start_import(work, acting, provider, table.file, checked.result, left_out)
 

@@ -89,7 +89,7 @@ class TablePreview(BaseModel):
     warnings: list[TableProblem]
     remarks: list[str] = Field(description="The sheets, rows and columns that were not read")
     questions: list[TableQuestion]
-    unanswered: int = Field(description="The open questions and guesses. The portal confirms only when there are none")
+    unanswered: int = Field(description="The open questions and guesses. They block the import")
     rows: list[PreviewedRow] = Field(description="One page of the rows that were asked for")
     row_counts: dict[str, int] = Field(description="The number of rows for each value of `show`")
     page: int
