@@ -55,12 +55,15 @@ def add_account(
     name: Annotated[str, typer.Argument(help="Full name, as shown next to the official's actions.")],
     role: RolesOption,
     email: Annotated[str | None, typer.Option(help="E-mail address for notices of sittings.")] = None,
+    same_person: Annotated[
+        bool, typer.Option("--same-person", help="Confirm an IIN that is known under a wholly different name.")
+    ] = False,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Create an official's account, or add roles to an existing one.
 
     Prompts for the IIN and a password. If the password is left empty, prints a one-time code with which the official
-    sets one.
+    sets one. A password can be given only on the server, without `reglament login`.
     """
     grants = [_parse_role_grant(r) for r in role]
     _validate_role_scopes(role)
@@ -73,7 +76,14 @@ def add_account(
         confirmation_prompt=True,
         err=True,
     )
-    payload = {"number": number, "name": name, "password": password or None, "grants": grants, "email": email}
+    payload: dict[str, Any] = {
+        "number": number,
+        "name": name,
+        "password": password or None,
+        "grants": grants,
+        "email": email,
+    }
+    payload |= {"same_person": same_person}
     print_result(
         call_api(lambda client: _create_account(client, payload), title=None),
         as_json,

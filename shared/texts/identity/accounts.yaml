@@ -128,9 +128,9 @@ problems:
   login-failed:
     title: {kk: ЖСН/БСН немесе құпиясөз дұрыс емес, ru: Неверный ИИН/БИН или пароль, en: The IIN or BIN or the password is wrong}
     fix:
-      kk: Екеуін де тексеріңіз; құпиясөзді ұмытсаңыз, кеңседен немесе оператордан код сұраңыз.
-      ru: Проверьте оба значения; если пароль забыт, попросите код в канцелярии или у оператора.
-      en: Check both. If you forgot the password, ask for a code at the counter or from the operator.
+      kk: Екеуін де тексеріңіз; құпиясөзді ұмытсаңыз, кеңседен код сұраңыз. Қызметкерге кодты оператор береді.
+      ru: Проверьте оба значения; если пароль забыт, попросите код в канцелярии. Сотруднику код выдаёт оператор.
+      en: Check both. If you forgot the password, ask for a code at the counter. An official asks the operator.
   session-over:
     title: {kk: Сеанс аяқталды, ru: Сеанс завершён, en: The session has ended}
     fix:
@@ -245,6 +245,18 @@ problems:
       kk: Кодты жүйе операторы береді.
       ru: Код выдаст оператор системы.
       en: Officials get their codes from the system's operator.
+  operator-may-not-set-password:
+    title: {kk: Оператор құпиясөз орнатпайды, ru: Оператор не задаёт пароли, en: An operator sets no password}
+    fix:
+      kk: Бір реттік код беріңіз; құпиясөзді адам өзі таңдайды.
+      ru: "Выдайте одноразовый код: пароль человек выберет сам."
+      en: Give a one-time code, and the person chooses the password.
+  account-of-no-official:
+    title: {kk: Бұл адам қызметкер емес, ru: Этот человек не сотрудник, en: This person is not an official}
+    fix:
+      kk: Азамат кодты кеңседен алады, ал пошта мекенжайын өзі өзгертеді. Бұл мүмкін болмаса, кодты серверде `reglament account code` пәрменімен беріңіз.
+      ru: Гражданин получает код в канцелярии, а адрес почты меняет сам. Если это невозможно, выдайте код на сервере командой `reglament account code`.
+      en: A citizen gets a code at the counter, and changes the e-mail address themselves. If that is impossible, give the code on the server, with `reglament account code`.
   no-newcomer:
     title: {kk: Бұл адамның мұнда ісі бар, ru: У этого лица здесь уже есть дело, en: This person has a case here already}
     fix:

@@ -78,9 +78,10 @@ class OpenAccount(Command):
     name: Annotated[NameText, PRINTABLE_TEXT_VALIDATOR]
     language: Language | None = Field(None, description="If null, unchanged; Kazakh for a new account")
     email: Email | None = Field(None, description="Address for emails about sittings")
-    password: Password | None = None
+    password: Password | None = Field(None, description="Only with the server's token")
     grants: tuple[AccountRoleGrant, ...] = Field((), examples=[[{"role": "executor", "provider": "karaganda-region"}]])
     must_be_new: bool = Field(False, description="Refuse if this IIN or BIN already has an account")
+    same_person: bool = Field(False, description="A person has confirmed an IIN that is known under another name")
 
 
 @published_as("ClaimAccount")

@@ -15,7 +15,9 @@ from services.intake.identity.account.commands import (
 )
 from services.intake.identity.account.domain import Account, FirstOperatorAppointment
 from services.intake.identity.account.grants import require_no_self_grant, validate_role_grant_scope
+from services.intake.identity.account.known_names import require_names_match_those_stored_for_iins
 from services.intake.identity.account.notices import save_account
+from services.intake.identity.account.operator_limits import require_right_to_manage, require_right_to_set_password
 from services.intake.identity.account.password_codes import PASSWORD_CODE_LIFETIME, IdentifiedBy
 from services.intake.identity.account.refusals import (
     AccountAlreadyExists,
@@ -51,8 +53,10 @@ async def open_account(
     does not compare passwords, because it would let the operator test guesses unnoticed.
 
     Raise RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody for an invalid role grant. Raise
-    AccountAlreadyExists if a new account was requested but one exists.
+    AccountAlreadyExists if a new account was requested but one exists, or NameDiffersInForm.
     """
+    if command.password:
+        require_right_to_set_password(acting.caller)
     for index, grant in enumerate(command.grants):
         await validate_role_grant_scope(work.store, grant, f"/grants/{index}")
     existing = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
@@ -60,12 +64,15 @@ async def open_account(
         raise AccountAlreadyExists
     if existing:
         require_no_self_grant(acting.caller, existing, command.grants)
+        if not command.same_person:
+            await require_names_match_those_stored_for_iins(work, secret, [("/name", command.number, command.name)])
     account = await accounts.get_or_open_account(work, secret, command.number)
     language = command.language or account.language
     account.set_name(Personal(person=account.account, text=command.name), language)
     for grant in command.grants:
         account.grant_role(grant)
     if command.email:
+        require_right_to_manage(acting.caller, account)
         await _set_contact_details(work, account, SetContactDetails(email=command.email, language=language))
     if password := command.password:
         can_keep_password = account.credential and account.identified_by is not IdentifiedBy.COUNTER and not is_dry_run
@@ -128,30 +135,38 @@ async def set_contact_details(work: UnitOfWork, acting: ActorContext, account: U
     opens.
     """
     aggregate = await accounts.load_account_by_id(work, account)
+    if account != acting.account:
+        require_right_to_manage(acting.caller, aggregate)
     require_counter_password_still_valid(aggregate, acting.caller.counter_scope)
     await _set_contact_details(work, aggregate, command, aggregate.counter_scope if account == acting.account else None)
     await save_account(work, aggregate)
     return str(account)
 
 
-@router.command("/accounts/{account}/password", "Set a new password; all sessions end", roles=[Role.OPERATOR])
-async def set_password(work: UnitOfWork, _: ActorContext, account: UUID, command: SetPassword) -> str:
+@router.command(
+    "/accounts/{account}/password", "Set a password with the server's token; all sessions end", roles=[Role.OPERATOR]
+)
+async def set_password(work: UnitOfWork, acting: ActorContext, account: UUID, command: SetPassword) -> str:
+    require_right_to_set_password(acting.caller)
     aggregate = await accounts.load_account_by_id(work, account)
     await store_password(work, aggregate, command.password, IdentifiedBy.OPERATOR)
     await save_account(work, aggregate)
     return str(account)
 
 
-async def issue_password_code(work: UnitOfWork, _: ActorContext, secret: bytes, command: IssuePasswordSetupCode) -> str:
+async def issue_password_code(
+    work: UnitOfWork, acting: ActorContext, secret: bytes, command: IssuePasswordSetupCode
+) -> str:
     """Issue a one-time code and return the id from which it is derived. Raise NoAccountForIinOrBin if there is no account."""
     account = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
     if account is None or account.erased:
         raise NoAccountForIinOrBin
-    return await issue_password_code_for_account(work, account)
+    return await issue_password_code_for_account(work, acting, account)
 
 
-async def issue_password_code_for_account(work: UnitOfWork, account: Account) -> str:
+async def issue_password_code_for_account(work: UnitOfWork, acting: ActorContext, account: Account) -> str:
     """Issue a one-time password code for the account and return the id from which the code is derived."""
+    require_right_to_manage(acting.caller, account)
     code = uuid4()
     account.issue_password_code(code, work.now + PASSWORD_CODE_LIFETIME)
     await save_account(work, account)

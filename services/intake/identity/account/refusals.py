@@ -204,3 +204,13 @@ class RoleOnlyForAgencies(Refused):
 
     status = 422
     field = "/role"
+
+
+class OperatorMayNotSetPassword(Forbidden):
+    """Only the server's token may set another person's password. An operator issues a one-time code instead."""
+
+    field = "/password"
+
+
+class AccountOfNoOfficial(Forbidden):
+    """An operator issues codes and sets e-mail addresses only for officials. The server's token may do so for anybody."""

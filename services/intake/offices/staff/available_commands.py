@@ -37,7 +37,7 @@ def build_command_to_create_account(editions: Iterable[RegulationEdition], langu
     role = _build_role_choice(
         [*list_required_staff_positions(editions), *INSTALLATION_WIDE_ROLE_GRANTS], editions, language
     )
-    preset = {"password": None, "must_be_new": True}
+    preset = {"password": None, "must_be_new": True, "same_person": False}
     return CandidateCommand("open-account", accounts.open_account, {}, preset, schema={"grants": list_field(role)})
 
 

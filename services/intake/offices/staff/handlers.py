@@ -73,6 +73,6 @@ async def rename_account(work: UnitOfWork, _: ActorContext, account: UUID, comma
     return str(account)
 
 
-async def issue_password_code(work: UnitOfWork, _: ActorContext, account: UUID) -> str:
+async def issue_password_code(work: UnitOfWork, acting: ActorContext, account: UUID) -> str:
     """Issue a one-time password code and return the id from which it is derived."""
-    return await issue_password_code_for_account(work, await accounts.load_account_by_id(work, account))
+    return await issue_password_code_for_account(work, acting, await accounts.load_account_by_id(work, account))
