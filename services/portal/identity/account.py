@@ -38,7 +38,8 @@ async def account_page(visit: PortalRequestContext) -> Response:
         await apply_change(visit, form)
     except ApiError as problem:
         if problem.status == 401:
-            kept = {name: [text] for name, text in form.items()} if CONTACT_FORM_INPUT in form else {}
+            typed = {name: [text] for name, text in form.items() if name != "password"}
+            kept = typed if CONTACT_FORM_INPUT in form else {}
             return await render_login(visit, 401, to="/account", kept=kept)
         return await _render_account(visit, problem, form)
     return visit.redirect_with_message(visit.translate(confirmation), "/account")
@@ -96,6 +97,7 @@ async def fetch_login_limits_and_account_notices(visit: PortalRequestContext) ->
 
 async def _change_contact_details(visit: PortalRequestContext, form: AccountForm) -> None:
     body = {"language": form.get("language"), "email": form.get("email", "").strip() or None}
+    body |= {"password": form["password"]} if form.get("password") else {}
     present = _list_contact_inputs(await visit.api.read("/api/intake/v1/accounts/me"))
     path, is_stale = f"{MY_ACCOUNT_PATH}/contact", bool(_find_changed_contacts(visit, present, form))
     await visit.api.send_command("POST", path, form.get("key", ""), only_repeat=is_stale, json=body)

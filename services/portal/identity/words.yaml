@@ -41,6 +41,7 @@ factor-without-password:
   kk: Сізде құпиясөз жоқ, сіз тек ЭЦҚ арқылы кіресіз. Ол үшін екінші фактор қажет емес.
   ru: У вас нет пароля, вы входите только с ЭЦП. Второй фактор для этого не нужен.
   en: You have no password and log in only by certificate, which needs no second factor.
+password-for-new-email: {kk: "Мекенжайды өзгерту үшін қажет", ru: "Нужен, чтобы изменить адрес", en: "Needed to change the address"}
 password-is-weak:
   kk: Құпиясөзіңізді табу оңай. Қазір жаңасын таңдаңыз.
   ru: Ваш пароль легко подобрать. Выберите новый сейчас.

@@ -257,6 +257,12 @@ problems:
       kk: Азамат кодты кеңседен алады, ал пошта мекенжайын өзі өзгертеді. Бұл мүмкін болмаса, кодты серверде `reglament account code` пәрменімен беріңіз.
       ru: Гражданин получает код в канцелярии, а адрес почты меняет сам. Если это невозможно, выдайте код на сервере командой `reglament account code`.
       en: A citizen gets a code at the counter, and changes the e-mail address themselves. If that is impossible, give the code on the server, with `reglament account code`.
+  fresh-login-needed:
+    title: {kk: Бұл сіз екеніңізді растаңыз, ru: "Подтвердите, что это вы", en: Confirm that it is you}
+    fix:
+      kk: Құпиясөзіңізді енгізіңіз немесе жүйеден шығып, қайта кіріңіз де, өзгерісті 15 минут ішінде енгізіңіз.
+      ru: Введите свой пароль либо выйдите, войдите снова и внесите изменение в течение 15 минут.
+      en: Enter your password, or log in again and make the change within 15 minutes.
   no-newcomer:
     title: {kk: Бұл адамның мұнда ісі бар, ru: У этого лица здесь уже есть дело, en: This person has a case here already}
     fix:

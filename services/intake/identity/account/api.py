@@ -1,6 +1,7 @@
 """REST routes for login, sessions, the caller's own account, account administration and lists of officials."""
 
 from collections.abc import Awaitable, Callable
+from contextlib import nullcontext
 from functools import partial
 from typing import Annotated, Literal
 from uuid import UUID
@@ -280,11 +281,19 @@ async def get_my_account(request: Request, caller: AnyCaller) -> AccountResponse
     )
 
 
-@router.post("/accounts/me/contact", name="give_my_contact", summary="Set the caller's email address and language")
+@router.post(
+    "/accounts/me/contact",
+    name="give_my_contact",
+    summary="Set the caller's email address and language",
+    dependencies=[LOGIN_CONCURRENCY_LIMIT],
+)
 async def set_my_contact_details(
-    by: AnyCallerCommandRequest, command: commands.SetContactDetails
+    request: Request, by: AnyCallerCommandRequest, command: commands.SetMyContactDetails
 ) -> CommandAcceptedResponse:
-    return await by.execute(handlers.set_contact_details, by.actor_context.account, command)
+    pool, attempt = get_service_node(request).store.pool, build_password_reentry_attempt(by.actor_context.caller)
+    limit = limit_failed_attempts(pool, get_installation_secret(request), attempt)
+    async with limit if command.password else nullcontext():  # A success without a password must cancel no failures.
+        return await by.execute(handlers.set_contact_details, by.actor_context.account, command)
 
 
 @router.post(

@@ -163,6 +163,12 @@ class SetContactDetails(Command):
     language: Language
 
 
+class SetMyContactDetails(SetContactDetails):
+    """Set the caller's email address and language. A new address needs the password, unless the login is fresh."""
+
+    password: str = Field("", max_length=200, description="Not needed within 15 minutes of the login")
+
+
 class SetPassword(Command):
     password: Password
 

@@ -11,6 +11,7 @@ from services.intake.identity.account.commands import (
     IssuePasswordSetupCode,
     OpenAccount,
     SetContactDetails,
+    SetMyContactDetails,
     SetPassword,
 )
 from services.intake.identity.account.domain import Account, FirstOperatorAppointment
@@ -22,6 +23,7 @@ from services.intake.identity.account.password_codes import PASSWORD_CODE_LIFETI
 from services.intake.identity.account.refusals import (
     AccountAlreadyExists,
     FirstOperatorAlreadyExists,
+    FreshLoginNeeded,
     IdentityNotCheckedByClerk,
     InstallationCodeNotAccepted,
     LoginSessionNoLongerValid,
@@ -73,6 +75,7 @@ async def open_account(
         account.grant_role(grant)
     if command.email:
         require_right_to_manage(acting.caller, account)
+        await _require_holder_present(work, acting, account, command.email)
         await _set_contact_details(work, account, SetContactDetails(email=command.email, language=language))
     if password := command.password:
         can_keep_password = account.credential and account.identified_by is not IdentifiedBy.COUNTER and not is_dry_run
@@ -138,6 +141,8 @@ async def set_contact_details(work: UnitOfWork, acting: ActorContext, account: U
     if account != acting.account:
         require_right_to_manage(acting.caller, aggregate)
     require_counter_password_still_valid(aggregate, acting.caller.counter_scope)
+    password = command.password if isinstance(command, SetMyContactDetails) else ""
+    await _require_holder_present(work, acting, aggregate, command.email, password)
     await _set_contact_details(work, aggregate, command, aggregate.counter_scope if account == acting.account else None)
     await save_account(work, aggregate)
     return str(account)
@@ -220,7 +225,7 @@ async def create_first_operator(
 async def change_password(work: UnitOfWork, acting: ActorContext, command: ChangePassword) -> str:
     """Change the caller's password and end all their other sessions. Raise OldPasswordWrong or LoginSessionNoLongerValid.
 
-    An applicant who logged in by certificate may set a first password this way. An official needs a code from the
+    An applicant who has just logged in by certificate may set a first password this way. An official needs a code from the
     operator for the first password. The old password is not needed shortly after a login by certificate. If the old
     password opened only some offices' cases, so does the new one.
     """
@@ -234,6 +239,8 @@ async def change_password(work: UnitOfWork, acting: ActorContext, command: Chang
     if has_only_certificate or (aggregate.credential and await sessions.can_skip_old_password(pool, session)):
         if session not in await sessions.fetch_active_session_ids(pool, aggregate):  # a token can outlive its session
             raise LoginSessionNoLongerValid
+        if not await sessions.is_login_fresh(pool, session):
+            raise FreshLoginNeeded
         identified_by: IdentifiedBy | None = IdentifiedBy.CERTIFICATE
     elif await is_password_correct(work, aggregate, command.old):
         identified_by = aggregate.identified_by
@@ -271,6 +278,20 @@ def require_counter_password_still_valid(account: Account, scope: CounterScope |
     """Raise LoginSessionNoLongerValid if the caller's password was set with a clerk's code and is no longer valid."""
     if scope and not (account.counter_scope and account.counter_scope.key == scope.key):
         raise LoginSessionNoLongerValid
+
+
+async def _require_holder_present(
+    work: UnitOfWork, acting: ActorContext, account: Account, email: str, password: str = ""
+) -> None:
+    """A session that was left open must not be enough to divert its holder's notices."""
+    if password:
+        if not await is_password_correct(work, account, password):
+            raise OldPasswordWrong().attach_to_field("/password")
+        return
+    known = account.get_visible_email(acting.caller.counter_scope)
+    is_own_change = account.account == acting.account and (known is None or known.text != email)
+    if is_own_change and not await sessions.is_login_fresh(work.store.pool, acting.caller.session):
+        raise FreshLoginNeeded
 
 
 async def _set_contact_details(

@@ -214,3 +214,9 @@ class OperatorMayNotSetPassword(Forbidden):
 
 class AccountOfNoOfficial(Forbidden):
     """An operator issues codes and sets e-mail addresses only for officials. The server's token may do so for anybody."""
+
+
+class FreshLoginNeeded(Refused):
+    """The change needs the account's password, or a login within the last 15 minutes."""
+
+    status = 422

@@ -29,8 +29,10 @@ from shared.texts.languages import Language
 APPLICANT_SESSION_TIMEOUTS = timedelta(days=30), timedelta(days=7)
 OFFICIAL_SESSION_TIMEOUTS = timedelta(hours=12), timedelta(hours=12)
 """The maximum lifetime and the maximum idle time of an official's login session."""
-MAX_LOGIN_AGE_TO_SKIP_OLD_PASSWORD = timedelta(minutes=15)
-"""How long after a login by certificate the user can replace a password without knowing it."""
+FRESH_LOGIN_PERIOD = timedelta(minutes=15)
+"""How long after a login the user can change the e-mail address without the password, or after a login by certificate
+the password itself.
+"""
 MAX_SESSIONS_PER_ACCOUNT = 50
 """The most login sessions that one account can have.
 
@@ -51,6 +53,7 @@ SELECT_LOGIN_METHOD_SQL = "select way from sessions where id = $1"
 SELECT_LOGIN_METHOD_IF_RECENT_SQL = (
     f"{SELECT_LOGIN_METHOD_SQL} and cardinality(credentials) = 1 and since > now() - $2::interval"
 )
+IS_LOGIN_FRESH_SQL = "select since > now() - $2::interval from sessions where id = $1"
 SELECT_SESSION_ACCOUNT_SQL = "select account from sessions where id = $1"
 SESSION_IS_ACTIVE_SQL = (
     "account = $1 and $2 = any(credentials) and since > now() - $3::interval and used > now() - $4::interval"
@@ -109,15 +112,18 @@ async def is_session_opened_by_password_alone(pool: DbPool, session: UUID | None
     return bool(await pool.fetchval(SELECT_LOGIN_METHOD_SQL, session) == LoginWay.PASSWORD)
 
 
+async def is_login_fresh(pool: DbPool, session: UUID | None) -> bool:
+    return bool(await pool.fetchval(IS_LOGIN_FRESH_SQL, session, FRESH_LOGIN_PERIOD))
+
+
 async def can_skip_old_password(pool: DbPool, session: UUID | None) -> bool:
     """Return whether the session may set a new password without entering the old one.
 
-    It may if it was opened by certificate within `MAX_LOGIN_AGE_TO_SKIP_OLD_PASSWORD` and has not set a password since. An older
+    It may if it was opened by certificate within `FRESH_LOGIN_PERIOD` and has not set a password since. An older
     session may not, because its owner may have left it open on a computer that somebody else is now using.
     """
     return bool(
-        await pool.fetchval(SELECT_LOGIN_METHOD_IF_RECENT_SQL, session, MAX_LOGIN_AGE_TO_SKIP_OLD_PASSWORD)
-        == LoginWay.CERTIFICATE
+        await pool.fetchval(SELECT_LOGIN_METHOD_IF_RECENT_SQL, session, FRESH_LOGIN_PERIOD) == LoginWay.CERTIFICATE
     )
 
 
