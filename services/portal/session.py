@@ -13,6 +13,7 @@ from services.portal.visit import PageHandler, PortalRequestContext
 
 RENEW_BEFORE_EXPIRY_SECONDS = 120
 """Refresh a token this long before it expires, because one page may need several API calls."""
+MAX_IDLE_SECONDS_OF_OFFICIAL = 3600
 SECONDS_PER_MONTH = 30 * 86_400
 SessionTokens = SessionTokensResponse | EnrolledSessionResponse
 
@@ -29,8 +30,25 @@ async def start_session(visit: PortalRequestContext, session: SessionTokens) -> 
         with suppress(ApiError):
             await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/current/end")
     _store_tokens(visit, session)
+    visit.cookies["active"] = (str(int(time.time())), None) if visit.is_official else None
     name = (await visit.api.read("/api/intake/v1/accounts/me"))["name"]
     visit.set_encrypted_cookie("name", name or "", _cookie_max_age(visit))
+
+
+async def end_session_if_idle(visit: PortalRequestContext) -> None:
+    """End an official's session an hour after they last opened a page or sent a form.
+
+    The API cannot see that, because an open page's live updates keep renewing the session.
+    """
+    if not visit.is_official:
+        return
+    last_active, now = visit.request.cookies.get("active", ""), int(time.time())
+    if re.fullmatch("[0-9]{1,12}", last_active) and now - int(last_active) > MAX_IDLE_SECONDS_OF_OFFICIAL:
+        with suppress(ApiError):
+            await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/current/end")
+        clear_session(visit)
+    elif visit.request.method == "POST" or visit.request.headers.get("Sec-Fetch-Mode") == "navigate":
+        visit.cookies["active"] = (str(now), None)
 
 
 async def renew_session(visit: PortalRequestContext) -> None:
@@ -73,7 +91,7 @@ async def serve_page_with_current_token(visit: PortalRequestContext, page: PageH
 def clear_session(visit: PortalRequestContext) -> None:
     visit.api.token, visit.api.is_token_outdated = None, False
     further_parts = [name for name in (*visit.request.cookies, *visit.cookies) if re.fullmatch("session-[0-9]+", name)]
-    visit.cookies.update(dict.fromkeys(("session", *further_parts, "renewal", "name", "sought")))
+    visit.cookies.update(dict.fromkeys(("session", *further_parts, "renewal", "name", "sought", "active")))
 
 
 def _store_tokens(visit: PortalRequestContext, session: SessionTokens) -> None:

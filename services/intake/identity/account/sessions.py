@@ -27,7 +27,7 @@ from shared.kernel.store.security_log import LoginWay, SecurityEntryKind, write_
 from shared.texts.languages import Language
 
 APPLICANT_SESSION_TIMEOUTS = timedelta(days=30), timedelta(days=7)
-OFFICIAL_SESSION_TIMEOUTS = timedelta(hours=12), timedelta(hours=12)
+OFFICIAL_SESSION_TIMEOUTS = timedelta(hours=12), timedelta(hours=1)
 """The maximum lifetime and the maximum idle time of an official's login session."""
 FRESH_LOGIN_PERIOD = timedelta(minutes=15)
 """How long after a login the user can change the e-mail address without the password, or after a login by certificate
