@@ -35,7 +35,12 @@ async def start_session(visit: PortalRequestContext, session: SessionTokens) -> 
     visit.set_encrypted_cookie("name", name or "", _cookie_max_age(visit))
 
 
-async def end_session_if_idle(visit: PortalRequestContext) -> None:
+async def resume_session(visit: PortalRequestContext) -> None:
+    await renew_session(visit)
+    await _end_session_if_idle(visit)
+
+
+async def _end_session_if_idle(visit: PortalRequestContext) -> None:
     """End an official's session an hour after they last opened a page or sent a form.
 
     The API cannot see that, because an open page's live updates keep renewing the session.

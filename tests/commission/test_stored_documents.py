@@ -129,17 +129,17 @@ async def test_packet_has_no_list_if_the_annexes_were_never_stored(office, sitti
 
 
 async def test_correction_replaces_the_document_and_its_old_code_says_so(office, sitting):
-    old, at = (
-        await office.draft_protocol(sitting.id),
-        f"{PREFIX}/papers/codes/{derive_document_lookup_code(SECRET, f'protocol/{sitting.id}')}",
-    )
+    old = await office.draft_protocol(sitting.id)
+    lookup = {"code": derive_document_lookup_code(SECRET, f"protocol/{sitting.id}")}
     for member in MEMBERS[1:3]:
         await office.post_ok(member, f"{sitting.path}/protocol/signatures", digest=old)
     corrected = {"member": MEMBERS[4], "choice": "against", "reason": "misheard"}
     await office.post_ok(FARIDA, f"{sitting.path}/corrections/{sitting.first}/vote", **corrected)
     assert await office.draft_protocol(sitting.id) != old
     assert not any(signer["signed"] for signer in (await sitting.get_protocol())["signers"])
-    response = await office.client.get(f"{at}/file", headers={"Accept-Language": "en"})
+    response = await office.client.post(
+        f"{PREFIX}/papers/codes/downloads", json=lookup, headers={"Accept-Language": "en"}
+    )
     assert (response.status_code, response.json()["code"]) == (410, "replaced")
     assert "4 December" in response.json()["title"]
 

@@ -8,8 +8,10 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.demo.certificate_authority import DemoCertificateAuthority
+from services.intake.identity.account.strong_login import requirement
 from services.intake.main import app, build
 from shared.eds.notary import SignatureVerifier
+from shared.identity.roles import Role
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.vault import KeyVault
 from shared.procedure.editions import PublishedEdition, load_all_editions
@@ -54,6 +56,12 @@ async def counter(node: ServiceNode) -> AsyncIterator[IntakeClient]:
     """A REST client for the intake service."""
     async with IntakeClient.connect(build_with_borrowed_routes(app, node, SIGNING_KEY, SECRET), node) as counter:
         yield counter
+
+
+@pytest.fixture
+def password_only_logins(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Spares officials the second factor, as a demo does, for tests of passwords and sessions."""
+    monkeypatch.setattr(requirement, "ROLES_EXEMPT_FROM_STRONG_LOGIN", tuple(Role))
 
 
 @pytest.fixture

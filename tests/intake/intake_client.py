@@ -20,6 +20,7 @@ from services.intake.main import create_agencies_app
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
+from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import NewEventRow
@@ -68,13 +69,13 @@ def applicant_body(**overrides: Any) -> dict[str, Any]:
 
 @dataclass
 class IntakeClient:
-    """A REST client for intake. Each call states the role in which it is made."""
+    """A REST client for intake. Each call states the role in which it is made. The operator is the server's token."""
 
     client: AsyncClient
     node: ServiceNode
     key: Ed25519PrivateKey
     app: FastAPI
-    accounts: dict[Role, UUID] = field(default_factory=dict)
+    accounts: dict[Role, UUID] = field(default_factory=lambda: {Role.OPERATOR: SERVER_TOKEN_ACCOUNT})
 
     @classmethod
     @asynccontextmanager

@@ -87,7 +87,7 @@ class TestReceiptDocument:
 
     async def test_unknown_or_unissued_verification_code_returns_404(self, counter: IntakeClient) -> None:
         unissued_code = derive_document_lookup_code(SECRET, f"receipt/{await counter.register_application()}")
-        for code in (unissued_code, "00000-00000-000", "%20"):
+        for code in (unissued_code, "00000-00000-000", " "):
             assert (
                 await counter.client.post(f"{PREFIX}/papers/codes/searches", json={"code": code})
             ).status_code == 404

@@ -25,6 +25,8 @@ from shared.web.idempotency import find_routes_without_idempotency_key
 from tests.intake.identity.logins import EXECUTOR_GRANT, PASSWORD, log_in
 from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PREFIX, PROVIDER, SECRET, IntakeClient
 
+pytestmark = pytest.mark.usefixtures("password_only_logins")
+
 
 async def claim_account(counter: IntakeClient, application_id: str, **overrides: Any) -> Response:
     number, code = (

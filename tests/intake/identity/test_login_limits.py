@@ -10,6 +10,8 @@ from tests.intake.intake_client import IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
 from tests.support.login_attempts import PASSWORD, Official, get_outcome, new_address, new_iin, post_from
 
+pytestmark = pytest.mark.usefixtures("password_only_logins")
+
 
 @pytest.fixture(autouse=True)
 def skip_hashing(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -22,6 +22,8 @@ from tests.intake.identity.logins import EXECUTOR_GRANT, NEW_PASSWORD, log_in
 from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, OTHER_IIN, PREFIX, PROVIDER, SECRET, IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
 
+pytestmark = pytest.mark.usefixtures("password_only_logins")
+
 CHOSEN_PASSWORD = "менің өз құпиясөзім"
 CODE_NOT_ACCEPTED = (422, "password-code-not-accepted")
 

@@ -15,6 +15,8 @@ from shared.refusal import DatabaseUnavailable
 from tests.intake.identity.logins import EXECUTOR_GRANT, HEAD_GRANT, NEW_PASSWORD, create_official, log_in_new_device
 from tests.intake.intake_client import IIN, IntakeClient
 
+pytestmark = pytest.mark.usefixtures("password_only_logins")
+
 
 @pytest.fixture
 async def account(counter: IntakeClient) -> str:

@@ -20,6 +20,8 @@ from tests.intake.identity.logins import (
 )
 from tests.intake.intake_client import IIN, OTHER_IIN, PREFIX, SECRET, IntakeClient
 
+pytestmark = pytest.mark.usefixtures("password_only_logins")
+
 PHONE_USER_AGENT = (
     "Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/131.0.0.0 Mobile Safari/537.36"
 )
