@@ -17,7 +17,6 @@ from tests.browser.sample_competition import create_sample_competition
 from tests.browser.sample_evaluations import CLINIC_BIN, EVALUATION_USERS, create_sample_evaluations
 from tests.documents.pdf_text import extract_pdf_text as words_on
 from tests.journeys.installation import Installation
-from tests.journeys.officials import apply_policy
 from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, prepare_case
 from tests.journeys.targeted_assistance import enter_poverty_line, grant_assistance
 from tests.support.agencies import add_agency
@@ -154,7 +153,6 @@ SAMPLE_PAGES = (
     SamplePage("new-year", "operator", "/new-year"),
     SamplePage("calendar", "operator", "/calendars/kz-2015/2027"),
     SamplePage("expiring", "head", "/expiring/karaganda-region"),
-    SamplePage("policies", "operator", "/policies?open=sozak-social"),
     SamplePage("agencies", "operator", "/agencies"),
     SamplePage("new-agency", "operator", "/new-agency"),
     SamplePage("agency", "operator", "/agencies/{agency}"),
@@ -389,8 +387,7 @@ async def _create_payment_samples(installation: Installation, list_case: Example
     await executor.command(f"/api/commission/v1/entitlements/{share}/account", account, method="PUT")
     await installation.wait_until_consistent(f"{list_case.application}:1")
     payments = "/api/commission/v1/payments/sozak-social"
-    async with apply_policy(installation, "sozak-social", "four-eyes"):
-        await executor.command(f"{payments}/pay-lists", {})
+    await executor.command(f"{payments}/pay-lists", {})
     return {"share": share, "confirmation": (await executor.get(f"{payments}/confirmations"))["waiting"][-1]["id"]}
 
 

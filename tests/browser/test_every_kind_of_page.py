@@ -33,7 +33,7 @@ KINDS_WITH_PICTURES = ("service-diagrams", "help-guide", "case-diagram")
 SHEET_KINDS = ("evaluation", "evaluation-open", "evaluation-body", "evaluation-reporter")
 AUDITED_KINDS = {
     *("services", "help-guide", "paper", "register", "selection-mixed", "scoring", "command", "incomplete-packages"),
-    *("payments", "sitting-to-print", "application", "complaint-in-list", "second-factor", "policies"),
+    *("payments", "sitting-to-print", "application", "complaint-in-list", "second-factor"),
     *("agency-renew", "disclosures", "evaluation-import", "comparison-body", "act-taken-over", "demonstration"),
     "balance",
 }

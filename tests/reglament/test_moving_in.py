@@ -14,6 +14,7 @@ PREVIEW = {
     "pages": 1,
     "budgets": [{"year": 2026, "sum": "700.00", "available": "500.00"}],
     "new": 1,
+    "unanswered": 0,
     "import": None,
 }
 
@@ -76,3 +77,10 @@ def test_repeated_problem_is_printed_once(monkeypatch: pytest.MonkeyPatch) -> No
     problem = {"sheet": "", "column": "E", "heading": "Sum", "code": "", "title": "Empty", "detail": None, "fix": None}
     monkeypatch.setitem(PREVIEW, "problems", [problem | {"row": row} for row in (2, 3, 4, 9)])
     assert "problem: row 2–4, 9, column E, Sum: Empty." in run_import().output
+
+
+@pytest.mark.usefixtures("sent")
+def test_open_question_fails_the_command(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setitem(PREVIEW, "unanswered", 2)
+    result = run_import()
+    assert (result.exit_code, "Open questions and guesses: 2. Nothing was stored." in result.output) == (2, True)

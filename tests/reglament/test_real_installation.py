@@ -25,6 +25,7 @@ from shared.procedure.editions import load_all_editions
 from tests.faults.process import SystemProcess
 from tests.intake.archives import TOBYL_ACT_DIR
 from tests.support.cli import run_reglament
+from tests.support.login_attempts import log_in_first_time
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.server
@@ -96,7 +97,7 @@ class TestFirstOperator:
         }
         async with httpx.AsyncClient(base_url=installation.url, timeout=30) as http:
             await Client(http).command("/api/intake/v1/installation/operator", payload)
-            operator = await Client(http).log_in(payload["number"], PASSWORD)
+            operator = await log_in_first_time(http, payload["number"], PASSWORD)
             me = await operator.get("/api/intake/v1/accounts/me")
             assert [grant["role"] for grant in me["grants"]] == ["operator"]
 
@@ -152,7 +153,7 @@ class TestRealInstallationBehaviour:
             assert json.loads(added.stdout.splitlines()[-1])["id"]
         started_at = datetime.now(UTC)
         async with httpx.AsyncClient(base_url=installation.url, timeout=30) as http:
-            clerk, executor = [await Client(http).log_in(number, PASSWORD) for number in (CLERK_IIN, EXECUTOR_IIN)]
+            clerk, executor = [await log_in_first_time(http, number, PASSWORD) for number in (CLERK_IIN, EXECUTOR_IIN)]
             applicant = FictionalApplicant.generate_applicant(
                 "real", load_all_editions()["karaganda-2019/new-business-ideas"]
             )

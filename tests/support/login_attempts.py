@@ -41,6 +41,15 @@ def generate_totp_code(secret: str, steps_ahead: int = 0) -> str:
     return build_totp_generator(secret).generate(time() + steps_ahead * TOTP_STEP_SECONDS).decode()
 
 
+async def log_in_first_time(http: httpx.AsyncClient, number: str, password: str) -> Client:
+    """Log an official in to a real installation, which sets up their second factor."""
+    anonymous = Client(http)
+    ticket = (await http.post(f"{PREFIX}/sessions", json={"number": number, "password": password})).json()["ticket"]
+    secret = (await anonymous.command(f"{PREFIX}/second-factor/enrolments", {"ticket": ticket}))["secret"]
+    confirmation = {"ticket": ticket, "code": generate_totp_code(secret)}
+    return Client(http, (await anonymous.command(f"{PREFIX}/second-factor/confirmations", confirmation))["token"])
+
+
 @dataclass
 class Official:
     counter: IntakeClient

@@ -68,10 +68,10 @@ async def wait_until_played(installation: Installation) -> None:
 async def test_story_waits_for_a_script_that_has_the_clock(installation: Installation, monkeypatch) -> None:
     has_started = asyncio.Event()
 
-    async def note_start(_self, _operator) -> None:
+    async def note_start(_self, _driver) -> None:
         has_started.set()
 
-    monkeypatch.setattr(playback.ExampleCasePlayback, "_play_with_required_policies_on", note_start)
+    monkeypatch.setattr(playback.ExampleCasePlayback, "_perform_scripted_actions", note_start)
     async with reserve_demo_clock(installation.operator):
         (await installation.http.post(f"{DEMONSTRATION}/stories/grant/openings")).raise_for_status()
         assert (await get_play(installation))["state"] == "playing"

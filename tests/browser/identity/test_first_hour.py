@@ -64,7 +64,7 @@ async def test_new_operator_gets_from_the_printed_code_to_a_first_receipt(
             page = PlainPage(http)
             await page.goto("/")
             await page.submit({"code": printed, "number": OPERATOR_IIN, "name": "Арман", "password": DEMO_PASSWORD})
-            await page.follow(text="Later")
+            await set_up_second_factor(page)
             await adopt_procedure(page)
             code = await add_clerk(page)
             http.cookies.clear()
@@ -87,16 +87,7 @@ async def adopt_procedure(page: PlainPage) -> None:
     days = dict.fromkeys(("adopted", "registered", "since"), str(before))
     await page.submit({"code": "abai-2027", "prefix": "ABA", "number": "12/3", "registered_as": "7001"} | names | days)
     await page.submit(button="Check before publishing")
-    assert "you have no second factor" in page.read("#changes")
     await page.submit(button="Publish")
-
-    async def is_logged_out() -> bool:
-        return (await page.http.get("/people")).url.path == "/login"
-
-    await eventually(is_logged_out)  # The form preselects strong-login, which ends the operator's password session.
-    await page.goto("/login?to=/acts/abai-2027")
-    await page.submit({"number": OPERATOR_IIN, "password": DEMO_PASSWORD})
-    await set_up_second_factor(page)
     await page.follow(text="Announce a call for applications")
     await page.submit({"opens": f"{before}T09:00", "closes": f"{ahead}T18:00"})
     await page.follow(text="What to set up before work can begin")

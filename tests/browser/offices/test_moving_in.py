@@ -14,7 +14,7 @@ from services.portal.offices.imports.table_form import build_choice_name
 from tests.browser.plain_page import PlainPage
 from tests.browser.visitors import Visitors
 from tests.journeys.installation import Installation
-from tests.journeys.officials import apply_policy, hire_official
+from tests.journeys.officials import hire_official
 from tests.support.waiting import eventually
 from tests.support.whole_system import run_installation
 
@@ -91,28 +91,27 @@ async def test_spending_is_imported_and_reversed_with_a_second_official(
     await installation.set_clock("2019-06-03 10:00")
     for name, role in (("spender", "head"), ("approver", "executor")):
         visitors.numbers[name] = (await hire_official(installation, [role], ["sozak-social"])).number
-    async with apply_policy(installation, "sozak-social", "four-eyes"):
-        head = await visitors.open_plain("spender", PAGE)
-        await head.submit({"file": ("spent.csv", "Дата;Сумма;Вид помощи\n01.06.2014;5000;taught-at-home".encode())})
-        assert "from the budget for 2014. That budget is not entered" in head.read()
-        await head.submit(name_answers(head, {"Sums without people": "paid"}), "Check again")
-        await head.submit(button="Import the rows")
-        assert not (await visitors.open_plain("spender", "/work")).select("a[data-kind=import]")
-        second = await visitors.open_plain("approver", "/work")
-        [link] = second.select("a[href*=imports]")
-        await second.goto(path := link.attrib["href"])
-        await second.submit(button="Approve the import")
+    head = await visitors.open_plain("spender", PAGE)
+    await head.submit({"file": ("spent.csv", "Дата;Сумма;Вид помощи\n01.06.2014;5000;taught-at-home".encode())})
+    assert "from the budget for 2014. That budget is not entered" in head.read()
+    await head.submit(name_answers(head, {"Sums without people": "paid"}), "Check again")
+    await head.submit(button="Import the rows")
+    assert not (await visitors.open_plain("spender", "/work")).select("a[data-kind=import]")
+    second = await visitors.open_plain("approver", "/work")
+    [link] = second.select("a[href*=imports]")
+    await second.goto(path := link.attrib["href"])
+    await second.submit(button="Approve the import")
 
-        async def has_finished() -> bool:
-            await head.goto(path)
-            return "The import has finished" in head.read()
+    async def has_finished() -> bool:
+        await head.goto(path)
+        return "The import has finished" in head.read()
 
-        await eventually(has_finished)
-        await head.submit({"reason": "Entered twice"}, "Reverse")
-        await second.goto(path)
-        assert "Entered twice" in second.read()
-        await second.submit(button="Approve the reversal")
-        assert "Reversed" in second.read()
+    await eventually(has_finished)
+    await head.submit({"reason": "Entered twice"}, "Reverse")
+    await second.goto(path)
+    assert "Entered twice" in second.read()
+    await second.submit(button="Approve the reversal")
+    assert "Reversed" in second.read()
 
 
 async def test_page_imports_no_money_on_an_unanswered_guess(

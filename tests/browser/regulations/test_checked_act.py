@@ -14,7 +14,7 @@ async def test_checked_act_is_published_and_its_amendment_is_marked(
     act = copy_act(tmp_path)
     (act / ".DS_Store").write_bytes(Random(0).randbytes(1_000_000))  # Too much for a form parser's default limit.
     form = await visitors.open_plain("operator", "/acts")
-    await form.submit({"file": ("act.zip", zip_act(act)), "policies": []}, form.read("[name=check]"))
+    await form.submit({"file": ("act.zip", zip_act(act))}, form.read("[name=check]"))
     assert form.select(".diagram")
     await form.submit(button="Publish this archive")
     assert form.response.url.path == "/acts/tobyl-2021"

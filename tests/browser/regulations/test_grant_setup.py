@@ -60,7 +60,7 @@ async def test_department_adapts_the_template_without_yaml(
     page = await visitors.open_plain("operator", "/acts", "ru")
     await page.follow(f"a[href=/services/{TEMPLATE}/take-over-act]")
     act = {"code": "jetisu-2026", "prefix": "JET", "number": "7", "adopted": "2026-02-02", "since": "2026-02-02"}
-    await page.submit(act | {"name.kk": "Туризм басқармасы", "name.ru": "Управление туризма", "policies": []})
+    await page.submit(act | {"name.kk": "Туризм басқармасы", "name.ru": "Управление туризма"})
     await page.press(page.find("button[value=innovation/scores]"), {})
     added = page.find("[value=new]").attrib["name"].removesuffix("row")
     typed = {f"innovation/{name}": text for name, text in OWN_VALUES.items()}

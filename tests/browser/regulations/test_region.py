@@ -64,9 +64,7 @@ async def test_district_copies_the_law_in_force_and_changes_a_number(
     await page.follow("a[href=/services/social-code-2026/targeted-assistance/take-over-act]")
     assert not page.select("[name=number]")
     names = {f"name.{language}": "Отдел занятости Абайского района" for language in ("kk", "ru", "en")}
-    await page.submit(
-        {"units": "Карауыл", "code": "abai-2026", "prefix": "ABA", "since": "2026-02-02", "policies": []} | names
-    )
+    await page.submit({"units": "Карауыл", "code": "abai-2026", "prefix": "ABA", "since": "2026-02-02"} | names)
     await page.submit({"targeted-assistance/rules/supplement_rate/value": "1,75"})
     assert re.search("Supplement for one child, in MCI 1.75 .*1.5", page.read("#changes"))
     await page.submit()
@@ -84,9 +82,7 @@ async def list_editions(district: Installation) -> dict[str, str]:
 
 async def fill_first_page(page: PlainPage) -> None:
     await page.follow("a[href=/services/sozak-2015/hardship/take-over-act]")
-    policies = [box.get("value") for box in page.select("[name=policies][checked]")]
-    policies.remove("strong-login")
-    ticked = {"policies": policies, page.find("[value=memorial-days]").get("name"): "memorial-days"}
+    ticked = {page.find("[value=memorial-days]").get("name"): "memorial-days"}
     titles = {"name": DEPARTMENT, "offices.akimat": "Акимат Аксуатского района"}
     names = {f"{field}.{language}": title for field, title in titles.items() for language in ("kk", "ru", "en")}
     days = dict.fromkeys(("adopted", "registered", "since"), "2026-02-02")

@@ -12,7 +12,6 @@ from tests.browser.sample_competition import PROJECTS, SITTINGS_PATH, SampleComp
 from tests.browser.visitors import Visitors
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation
-from tests.journeys.officials import apply_policy
 from tests.support.law_today import build_grant, local_time, prepare_case
 from tests.support.variations import exhaustive_case
 
@@ -136,13 +135,12 @@ async def test_scoring_ranking_and_hearing_on_a_phone(
     for member in ("chair", "deputy", "member-2"):
         await competition.score_all(member)
     await score_as_member(visitors, layout, competition)
-    async with apply_policy(installation, "example-phone", "hearing"):
-        page = await visitors.open_plain("secretary", f"/sittings/{competition.sitting}", "kk")
-        await enter_last_sheet_from_paper(page, layout, competition)
-        await close_ranking(page, layout, competition)
-        await object_as_applicant(visitors, layout, competition.cases[2], installation)
-        await answer_objection(page, layout, competition.sitting)
-        await finish_and_let_a_winner_decline(competition, installation)
+    page = await visitors.open_plain("secretary", f"/sittings/{competition.sitting}", "kk")
+    await enter_last_sheet_from_paper(page, layout, competition)
+    await close_ranking(page, layout, competition)
+    await object_as_applicant(visitors, layout, competition.cases[2], installation)
+    await answer_objection(page, layout, competition.sitting)
+    await finish_and_let_a_winner_decline(competition, installation)
     await installation.wait_until_consistent(competition.applications[1])
     page = await visitors.open_plain("head", "/budgets", "kk")
     await page.follow("a[href*=/calls/example-phone/competition/spring]")
@@ -174,19 +172,16 @@ async def test_table_requires_a_ground_and_a_contested_item_can_be_deferred(
     }
     sitting = (await (await case.stage.get_client("executor")).command(SITTINGS_PATH, request))["id"]
     await case.stage.move_demo_clock(local_time("2026-03-19 12:00"))
-    async with apply_policy(installation, "karaganda-table", "hearing"):
-        page = await visitors.open_plain("secretary", f"/sittings/{sitting}", "kk")
-        refusal = {f"vote.{case.application}": "against", f"reasons.{case.application}": "Үй-жайы жоқ."}
-        await page.submit(
-            refusal | {f"vote.{other.application}": "for" for other in others}, "Тексеріп, жазу", status=422
-        )
-        assert "Бас тарту негізі көрсетілмеген" in page.read("#errors")
-        await layout.assert_fits(page)
-        await page.submit({f"ground.{case.application}": "conditions-not-met"}, "Тексеріп, жазу")
-        await page.submit(button=page.read("[value=record-and-draw]"))
-        assert "27 наурыз" in page.read("#hearings")
-        await layout.assert_fits(page)
-        await page.follow("[data-command=defer-item]")
-        await page.submit({"reason": "Жаңа құжат түсті."})
-        assert "келесі отырысқа қалдырылды" in page.read("p.done")
-        assert not page.select("#hearings")
+    page = await visitors.open_plain("secretary", f"/sittings/{sitting}", "kk")
+    refusal = {f"vote.{case.application}": "against", f"reasons.{case.application}": "Үй-жайы жоқ."}
+    await page.submit(refusal | {f"vote.{other.application}": "for" for other in others}, "Тексеріп, жазу", status=422)
+    assert "Бас тарту негізі көрсетілмеген" in page.read("#errors")
+    await layout.assert_fits(page)
+    await page.submit({f"ground.{case.application}": "conditions-not-met"}, "Тексеріп, жазу")
+    await page.submit(button=page.read("[value=record-and-draw]"))
+    assert "27 наурыз" in page.read("#hearings")
+    await layout.assert_fits(page)
+    await page.follow("[data-command=defer-item]")
+    await page.submit({"reason": "Жаңа құжат түсті."})
+    assert "келесі отырысқа қалдырылды" in page.read("p.done")
+    assert not page.select("#hearings")

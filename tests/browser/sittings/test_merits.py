@@ -4,9 +4,7 @@ import pytest
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.people import EXPERT_USERNAMES
-from reglament.demo.policies import enable_policies_temporarily
 from reglament.examples.format import ScriptedCaseAction
-from shared.case.policies import Policy
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import parse_edition
 from tests.browser.page_checks import LayoutChecker
@@ -106,18 +104,17 @@ async def test_ineligible_winner_is_excluded_and_told_why(
     await page.submit({"ground": "low-co-financing", "reasons": REASONS})
     await page.follow("[data-command=close-ranking]")
     assert WARNING in page.read(f"#item-{doubtful.application}")
-    async with enable_policies_temporarily(ineligible.stage.operator, "merits", [Policy.HEARING]):
-        await page.submit()
-        assert page.select("#hearings [data-command=reinstate-application]")
-        await play(installation, ineligible, "draw-protocol", "2026-04-23 15:00")
-        assert REASONS in (await ineligible.fetch_case_state(""))["hearing"]["reasons"]
-        page = await visitors.open_plain("member-1", f"{sitting}/sign-protocol", "ru")
-        assert WARNING in page.read(f"#item-{doubtful.application}")
-        packet = " ".join(extract_pdf_text((await page.http.get(f"{sitting}/paper")).content).split())
-        for text in ("Исключено из конкурса", REASONS, "Основание для отказа по расчёту", "Решение расходится"):
-            assert text in packet
-        for do in ("sign-protocol", "approve-protocol", "notify"):
-            await play(installation, ineligible, do, "2026-04-28 10:00")
+    await page.submit()
+    assert page.select("#hearings [data-command=reinstate-application]")
+    await play(installation, ineligible, "draw-protocol", "2026-04-23 15:00")
+    assert REASONS in (await ineligible.fetch_case_state(""))["hearing"]["reasons"]
+    page = await visitors.open_plain("member-1", f"{sitting}/sign-protocol", "ru")
+    assert WARNING in page.read(f"#item-{doubtful.application}")
+    packet = " ".join(extract_pdf_text((await page.http.get(f"{sitting}/paper")).content).split())
+    for text in ("Исключено из конкурса", REASONS, "Основание для отказа по расчёту", "Решение расходится"):
+        assert text in packet
+    for do in ("sign-protocol", "approve-protocol", "notify"):
+        await play(installation, ineligible, do, "2026-04-28 10:00")
     state = await ineligible.fetch_case_state("")
     assert REASONS in state["result"]["reasons"]
     assert any(REASONS in message["text"] for message in state["messages"] if message["event"] == "ApplicantNotified")

@@ -41,3 +41,11 @@ async def test_procedure_without_questions_takes_no_answers(counter: IntakeClien
     assert (wrong.status_code, wrong.json()["code"]) == (422, "unknown-checklist-question")
     (await counter.post(path, role=Role.EXECUTOR)).raise_for_status()
     assert (await counter.get_application(application))["checklist"] is None
+
+
+async def test_admission_needs_every_answer(counter: IntakeClient, application: str) -> None:
+    path = f"/applications/{application}/admission"
+    for given in ([], QUESTIONS[1:]):
+        refused = await counter.post(path, {"checklist": dict.fromkeys(given, True)}, Role.EXECUTOR)
+        assert (refused.status_code, refused.json()["code"]) == (422, "checklist-not-answered")
+    (await counter.post(path, {"checklist": dict.fromkeys(QUESTIONS, True)}, Role.EXECUTOR)).raise_for_status()

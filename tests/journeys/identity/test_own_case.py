@@ -33,7 +33,6 @@ from tests.journeys.officials import (
     HARDSHIP,
     MEMORIAL_DAYS,
     Person,
-    apply_policy,
     hire_for_case,
     hire_official,
     play_between,
@@ -159,14 +158,13 @@ async def test_household_member_is_refused_every_command_and_colleagues_pay(inst
     assert set(codes.values()) == {"own-case"}, ", ".join(p for p, code in codes.items() if code != "own-case")
     death = {"number": case.applicant.number, "ground": "death", "since": "2015-12-05"}
     await installation.send_refused(relative.client, f"{PAYMENTS}/circumstances", death, code="own-benefit", status=422)
-    async with apply_policy(installation, "sozak-social", "four-eyes"):
-        path = f"{COMMISSION}/entitlements/{case.application}/account"
-        await installation.send_ok("executor", path, {"iban": "KZ86125KZT5004100100"}, method="PUT")
-        waiting = (await installation.get("head", f"{PAYMENTS}/confirmations"))["waiting"]
-        [path] = [f"{COMMISSION}/confirmations/{w['id']}" for w in waiting if w["application"] == case.application]
-        await installation.send_refused(relative.client, f"{path}/approval", {}, **OWN_CASE)
-        await installation.send_refused(relative.client, f"{path}/rejection", {"reason": "-"}, **OWN_CASE)
-        await installation.send_ok("head", f"{path}/rejection", {"reason": "-"})
+    path = f"{COMMISSION}/entitlements/{case.application}/account"
+    await installation.send_ok("executor", path, {"iban": "KZ86125KZT5004100100"}, method="PUT")
+    waiting = (await installation.get("head", f"{PAYMENTS}/confirmations"))["waiting"]
+    [path] = [f"{COMMISSION}/confirmations/{w['id']}" for w in waiting if w["application"] == case.application]
+    await installation.send_refused(relative.client, f"{path}/approval", {}, **OWN_CASE)
+    await installation.send_refused(relative.client, f"{path}/rejection", {"reason": "-"}, **OWN_CASE)
+    await installation.send_ok("head", f"{path}/rejection", {"reason": "-"})
 
     other = await grant_benefit(installation, "sanatorium")
     account = {"iban": "KZ86125KZT5004100100"}

@@ -1,4 +1,4 @@
-"""The policy `separate-duties`: checking, deciding and paying take different people, and nobody appoints themselves."""
+"""Checking, deciding and paying take different people, and nobody appoints themselves."""
 
 from typing import Any
 
@@ -18,7 +18,6 @@ from tests.journeys.officials import (
     hire_official,
     play_between,
     prepare_example_case,
-    separate_duties,
 )
 
 SOZAK, KARAGANDA = "sozak-social", "karaganda-region"
@@ -33,15 +32,14 @@ async def test_two_people_check_decide_and_pay_a_list(installation: Installation
     first, second = [await hire_for_case(installation, case, "", "executor", "head") for _ in range(2)]
     grant = f"{COMMISSION}/determinations/{case.application}/grant"
     payment = f"{COMMISSION}/lists/{case.application}/payment"
-    async with separate_duties(installation, SOZAK):
-        done = await installation.send_ok(first.client, f"{INTAKE}/applications/{case.application}/admission", {})
-        await case.wait_for_automatic_steps(done["after"])
-        await play_between(case, "determine", "determine")
-        await installation.send_refused(first.client, grant, {}, code="checker-may-not-decide", status=403)
-        await case.wait_for_automatic_steps((await installation.send_ok(second.client, grant, {}))["after"])
-        await play_between(case, "pay", "pay")
-        await installation.send_refused(second.client, payment, {}, **DECIDER)
-        await first.client.command(payment, {})
+    done = await installation.send_ok(first.client, f"{INTAKE}/applications/{case.application}/admission", {})
+    await case.wait_for_automatic_steps(done["after"])
+    await play_between(case, "determine", "determine")
+    await installation.send_refused(first.client, grant, {}, code="checker-may-not-decide", status=403)
+    await case.wait_for_automatic_steps((await installation.send_ok(second.client, grant, {}))["after"])
+    await play_between(case, "pay", "pay")
+    await installation.send_refused(second.client, payment, {}, **DECIDER)
+    await first.client.command(payment, {})
 
 
 async def test_operator_gives_roles_and_seats_only_to_others(installation: Installation) -> None:
@@ -49,18 +47,17 @@ async def test_operator_gives_roles_and_seats_only_to_others(installation: Insta
     grants, head = f"{INTAKE}/accounts/{operator.account}/grants", {"role": "head", "provider": KARAGANDA}
     seats = f"{COMMISSION}/bodies/{await form_separate_body(installation, ())}/appointments"
     seat = {"account": operator.account, "seat": "member", "since": "2019-01-01"}
-    async with separate_duties(installation, KARAGANDA):
-        await installation.send_refused(operator.client, grants, head, **SELF_GRANT)
-        await installation.send_refused(operator.client, grants, {"role": "auditor"}, **SELF_GRANT)
-        await installation.send_refused(operator.client, grants, {"role": "auditor", "provider": SOZAK}, **SELF_GRANT)
-        roles = {"grants": [{"role": "operator"}, head]}
-        await installation.send_refused(operator.client, grants, roles, method="PUT", **SELF_GRANT)
-        account = {"number": operator.number, "name": "Самат Оспанов", "grants": [head]}
-        await installation.send_refused(operator.client, f"{INTAKE}/accounts", account, **SELF_GRANT)
-        await installation.send_refused(operator.client, seats, seat, **SELF_GRANT)
-        await installation.send_ok(colleague.client, grants, head)
-        await installation.send_ok(colleague.client, seats, seat)
-        await installation.send_ok(operator.client, grants, {"role": "head", "provider": SOZAK})
+    await installation.send_refused(operator.client, grants, head, **SELF_GRANT)
+    await installation.send_refused(operator.client, grants, {"role": "auditor"}, **SELF_GRANT)
+    await installation.send_refused(operator.client, grants, {"role": "auditor", "provider": SOZAK}, **SELF_GRANT)
+    roles = {"grants": [{"role": "operator"}, head]}
+    await installation.send_refused(operator.client, grants, roles, method="PUT", **SELF_GRANT)
+    account = {"number": operator.number, "name": "Самат Оспанов", "grants": [head]}
+    await installation.send_refused(operator.client, f"{INTAKE}/accounts", account, **SELF_GRANT)
+    await installation.send_refused(operator.client, seats, seat, **SELF_GRANT)
+    await installation.send_ok(colleague.client, grants, head)
+    await installation.send_ok(colleague.client, seats, seat)
+    await installation.send_ok(operator.client, grants, {"role": "head", "provider": SOZAK})
     await installation.send_ok(operator.client, grants, {"role": "auditor"})
 
 
@@ -72,12 +69,11 @@ async def test_body_convenes_and_shrinks_only_with_three_members(installation: I
     path, member = f"{COMMISSION}/bodies/{body}", {"account": installation.get_account_id("member-2"), "seat": "member"}
     agenda = {"body": body, "starts_at": format_karaganda_time(SITTING_STARTS_AT), "place": "-", "agenda": [filing.id]}
     await installation.set_clock(CONVENED_AT)
-    async with separate_duties(installation, KARAGANDA):
-        await installation.send_refused("executor", f"{COMMISSION}/sittings", agenda, **TOO_SMALL)
-        assert "at least 3" in (await open_path(installation, installation.operator, f"/bodies/{body}?lang=en")).text
-        await installation.send_ok(installation.operator, f"{path}/appointments", {**member, "since": "2019-01-01"})
-        await installation.send_ok("executor", f"{COMMISSION}/sittings", agenda)
-        relief = {**member, "until": "2019-12-01"}
-        await installation.send_refused(installation.operator, f"{path}/reliefs", relief, **TOO_SMALL)
+    await installation.send_refused("executor", f"{COMMISSION}/sittings", agenda, **TOO_SMALL)
+    assert "at least 3" in (await open_path(installation, installation.operator, f"/bodies/{body}?lang=en")).text
+    await installation.send_ok(installation.operator, f"{path}/appointments", {**member, "since": "2019-01-01"})
+    await installation.send_ok("executor", f"{COMMISSION}/sittings", agenda)
+    relief = {**member, "until": "2019-12-01"}
+    await installation.send_refused(installation.operator, f"{path}/reliefs", relief, **TOO_SMALL)
     await installation.send_ok(installation.operator, f"{path}/reliefs", relief)
     assert (await installation.operator.get(path))["minimum_members"] == 1

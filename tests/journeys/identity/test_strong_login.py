@@ -1,27 +1,22 @@
-"""The `strong-login` policy in the other services, on the command line and in the portal."""
+"""The second factor on the command line and in the portal."""
 
 import re
-from collections.abc import AsyncIterator
 from pathlib import Path
 
 import httpx
 import pytest
 
 from reglament.client import connection
-from reglament.demo.login import log_in_with_certificate
-from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
+from services.intake.identity.account import login
 from tests.intake.intake_client import IntakeClient
-from tests.journeys.filing import INTAKE, NOTIFICATION
+from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation
 from tests.support.login_attempts import (
     PASSWORD,
-    PROVIDER,
     Official,
     generate_totp_code,
     get_outcome,
-    set_strong_login,
 )
-from tests.support.waiting import eventually
 
 MINE = f"{INTAKE}/accounts/me/second-factor"
 
@@ -34,47 +29,27 @@ async def create_official(installation: Installation, *role_and_provider: str) -
 
 
 @pytest.fixture
-async def policy_off_afterwards(installation: Installation) -> AsyncIterator[None]:
-    yield
-    await set_strong_login(installation.operator, PROVIDER, on=False)
-    await installation.wait_until_consistent(SUBJECT_ID_OF_POLICY_EVENTS)
-    for stage in (installation.stage, *installation.stages.values()):
-        stage._clients.clear()  # the policy has ended the sessions that other tests would reuse
-
-
-@pytest.fixture
-async def head(installation: Installation, policy_off_afterwards: None) -> Official:
-    """The head of a provider that has the policy on."""
-    await set_strong_login(installation.operator, PROVIDER, on=True)
-    await installation.wait_until_consistent(SUBJECT_ID_OF_POLICY_EVENTS)
+async def head(installation: Installation, monkeypatch: pytest.MonkeyPatch) -> Official:
+    """A head who needs a second factor, as on a real installation."""
+    monkeypatch.setattr(login, "is_strong_login_required", lambda _node, account: bool(account.official_roles))
     return await create_official(installation)
 
 
-class TestWhoIsCovered:
-    @pytest.mark.usefixtures("policy_off_afterwards")
-    async def test_switching_on_ends_password_sessions_and_switching_off_restores_the_login(
-        self, installation: Installation
-    ) -> None:
-        official = await create_official(installation)
-        session = (await official.log_in()).json()
-        by_certificate = await log_in_with_certificate(installation.http, official.number)
-        uncovered = await create_official(installation, "executor", "sozak-social")
-        uncovered_session = (await uncovered.log_in()).json()
-        await set_strong_login(installation.operator, PROVIDER, on=True)
-
-        async def is_token_refused() -> bool:
-            answer = await installation.send(official.make_client(session), f"{NOTIFICATION}/work", method="GET")
-            return answer.status_code == 401
-
-        await eventually(is_token_refused)
-        assert await by_certificate.get(MINE)
-        assert get_outcome(await uncovered.post("/sessions/renewals", renewal=uncovered_session["renewal"])) == "ok"
-        assert get_outcome(await official.post("/sessions/renewals", renewal=session["renewal"])) == "session-over"
-        await set_strong_login(installation.operator, PROVIDER, on=False)
-        assert get_outcome(await official.log_in()) == "ok"
+async def test_demo_asks_for_no_second_factor(installation: Installation) -> None:
+    assert get_outcome(await (await create_official(installation)).log_in()) == "ok"
 
 
 class TestCommandLine:
+    async def test_command_line_sets_up_the_second_factor(
+        self, installation: Installation, head: Official, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        monkeypatch.setenv("REGLAMENT_HOME", str(tmp_path))
+        advice = await connection.log_in(installation.url, head.number, PASSWORD, ask_to_enrol=generate_totp_code)
+        assert len(advice.recovery_codes) == 10
+        assert advice.recovery_codes[0] not in (tmp_path / connection.LOGIN).read_text()
+        async with connection.connected() as client:
+            assert (await client.get(MINE))["enrolled"]
+
     async def test_command_line_asks_for_the_code(
         self, installation: Installation, head: Official, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
