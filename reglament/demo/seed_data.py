@@ -43,7 +43,9 @@ async def create_accounts(operator: Client, people: Sequence[DemoUser], provider
             "grants": person.build_role_grants(providers),
             **password,
         }
-        accounts[person.handle] = str((await operator.command("/api/intake/v1/accounts", account))["id"])
+        accounts[person.handle] = str(
+            (await operator.command("/api/intake/v1/accounts", account | {"same_person": True}))["id"]
+        )
     return accounts
 
 

@@ -63,7 +63,14 @@ def register_application(
 ) -> StepRequest:
     return StepRequest(
         f"{INTAKE_PATH}/applications",
-        {"procedure": procedure, "receipt": receipt.isoformat(), **fields, "consent": True, "documents": documents},
+        {
+            "procedure": procedure,
+            "receipt": receipt.isoformat(),
+            "same_person": True,
+            **fields,
+            "consent": True,
+            "documents": documents,
+        },
     )
 
 

@@ -57,7 +57,7 @@ from services.portal.regulations.diagrams import pages as diagrams
 from services.portal.regulations.estimate import estimate_page
 from services.portal.regulations.region import contacts as offices
 from services.portal.regulations.region import pages as region
-from services.portal.session import clear_session, renew_session, serve_page_with_current_token
+from services.portal.session import clear_session, resume_session, serve_page_with_current_token
 from services.portal.sittings import letters
 from services.portal.sittings import routes as sitting
 from services.portal.sittings.competition import routes as competition
@@ -195,7 +195,7 @@ async def _prepare_visit(visit: PortalRequestContext) -> None:
         raise ForgedForm
     if any(URL_SYNTAX_PATTERN.search(str(value)) for value in request.path_params.values()):
         raise ApiError(404, {})
-    await renew_session(visit)
+    await resume_session(visit)
     await detect_demo_installation(visit)
     await detect_copy(visit)
 

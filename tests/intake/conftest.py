@@ -1,7 +1,7 @@
 """Fixtures that run intake on a fresh event store per test, with all procedures published and a shared key vault."""
 
 from collections.abc import AsyncIterator
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from typing import Any
 
 import pytest
@@ -10,11 +10,13 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.demo.certificate_authority import DemoCertificateAuthority
 from services.intake.identity.account.strong_login import requirement
 from services.intake.main import app, build
+from shared.case.delivery import guard
 from shared.eds.notary import SignatureVerifier
 from shared.identity.roles import Role
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.vault import KeyVault
 from shared.procedure.editions import PublishedEdition, load_all_editions
+from shared.procedure.general_law import find_delivery_rule
 from tests.intake.cases.sample_requests import HARDSHIP_PROCEDURE
 from tests.intake.intake_client import MONDAY, SECRET, SIGNING_KEY, IntakeClient, applicant_body, package_body
 from tests.intake.online_applicant import OnlineApplicant
@@ -62,6 +64,12 @@ async def counter(node: ServiceNode) -> AsyncIterator[IntakeClient]:
 def password_only_logins(monkeypatch: pytest.MonkeyPatch) -> None:
     """Spares officials the second factor, as a demo does, for tests of passwords and sessions."""
     monkeypatch.setattr(requirement, "ROLES_EXEMPT_FROM_STRONG_LOGIN", tuple(Role))
+
+
+@pytest.fixture
+def time_runs_from_delivery(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Applies today's law on delivery to the sample cases of 2019."""
+    monkeypatch.setattr(guard, "find_delivery_rule", lambda _: find_delivery_rule(date(2026, 1, 1)))
 
 
 @pytest.fixture

@@ -102,7 +102,7 @@ class IntakeClient:
     async def create_official(self, number: str, *grants: AccountRoleGrant) -> UUID:
         """Open an official's account."""
         body = {"number": number, "name": "Official", "grants": [grant.model_dump(mode="json") for grant in grants]}
-        response = await self.post("/accounts", body, Role.OPERATOR, provider=None)
+        response = await self.post("/accounts", body | {"same_person": True}, Role.OPERATOR, provider=None)
         assert response.status_code == 201, response.text
         return UUID(response.json()["id"])
 
@@ -148,8 +148,8 @@ class IntakeClient:
         return await self.client.post(f"{PREFIX}/documents", data={"number": number}, files=files, headers=headers)
 
     async def register_application(self, **overrides: Any) -> str:
-        """Register an application and return its id."""
-        response = await self.post("/applications", package_body(**overrides))
+        """Register an application and return its id. A name that differs from the account's is confirmed."""
+        response = await self.post("/applications", package_body(**{"same_person": True, **overrides}))
         assert response.status_code == 201, response.text
         return str(response.json()["id"])
 

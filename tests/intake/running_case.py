@@ -14,6 +14,7 @@ from shared.case.disputes.hearing_guard import build_intended_refusal_event
 from shared.case.events import CaseEvent
 from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.common import CaseFact
+from shared.contracts.delivery import NoticeHandedOver
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.personal import Personal
 from shared.documents.sample_scan import make_sample_scan_pdf
@@ -140,6 +141,13 @@ class RunningCase:
             explains_complaint=True,
         )
         await self.receive("notification", notice)
+
+    async def receive_hand_over(self, notice_type: type[CaseFact]) -> None:
+        """Record that the latest notice of this type was handed over at once."""
+        notices = [event for event in (await self.load()).events.values() if isinstance(event.body, notice_type)]
+        notice = max(notices, key=lambda event: event.at)
+        handed = NoticeHandedOver(happened_at=notice.at, message=notice.id, way="in-person", told_at=notice.at)
+        await self.receive("notification", handed)
 
     async def receive(self, source: str, event: CaseFact) -> None:
         """Store another service's event, and move the clock to its time."""

@@ -148,6 +148,10 @@ class TestOperatorRouteAccess:
 
 
 class TestExpertSecrecy:
+    @pytest.fixture(autouse=True)
+    def operator_is_a_person(self, counter: IntakeClient) -> None:
+        counter.accounts[Role.OPERATOR] = uuid4()
+
     async def test_checks_do_not_name_the_expert_of_a_draft(
         self, counter: IntakeClient, monkeypatch: pytest.MonkeyPatch
     ) -> None:

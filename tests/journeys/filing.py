@@ -51,6 +51,7 @@ def build_registration_request(number: str, **overrides: Any) -> Json:
         },
         "project": {"title": "Наубайхана", "kind_of_activity": "Нан пісіру", "amount": "3000000.00"},
         "consent": True,
+        "same_person": True,
         "documents": list(PAPER_DOCUMENTS),
         **overrides,
     }

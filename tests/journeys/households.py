@@ -25,6 +25,7 @@ async def register_household(
         "payment": {"iban": IBAN},
         "project": {"title": "на уголь"},
         "consent": True,
+        "same_person": True,
         "documents": [{"code": "identity", "sheets": 1, "compared": True}],
         **changes,
     }

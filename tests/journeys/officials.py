@@ -30,6 +30,7 @@ async def hire_official(
     """Give a person these roles at these offices, and log them in."""
     number, grants = number or installation.new_iin(), [{"role": r, "provider": o} for o in offices for r in roles]
     request = {"number": number, "name": "Самат Оспанов", "grants": grants, "password": DEMO_PASSWORD}
+    request |= {"same_person": True}
     account = (await installation.send_ok(installation.operator, f"{INTAKE}/accounts", request))["id"]
     await installation.wait_until_consistent(account)
     return Person(number, account, await installation.operator.log_in(number, DEMO_PASSWORD))

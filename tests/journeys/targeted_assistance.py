@@ -45,6 +45,6 @@ async def grant_assistance(installation: Installation, name: str, until: str | N
 
 async def enter_poverty_line(chain: Chain, since: str, tenge: str) -> None:
     act, installation = chain.driver.stage.published.edition.act.code, chain.installation
-    entry = {"figure": "poverty-line", "since": since, "tenge": tenge, "source": "Invented"}
+    entry = {"figure": "poverty-line", "since": since, "tenge": tenge, "source": "Invented", "change_confirmed": True}
     await installation.send_ok(installation.operator, f"{INTAKE}/acts/{act}/figures", entry)
     await installation.wait_until_consistent(f"figures:{act}")

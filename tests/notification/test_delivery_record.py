@@ -177,7 +177,6 @@ def test_time_to_complain_about_a_stop_runs_from_its_delivery():
     assert list_contestable_decisions(story.case)[0].complain_by is None
     record(story, stopped, "post 18")
     assert list_contestable_decisions(story.case)[0].complain_by == local_time("2026-06-18 18:30")
-    assert list_contestable_decisions(story.case)[0].complain_by == local_time("2026-06-11 18:30")
 
 
 def test_stop_names_the_overpaid_months():

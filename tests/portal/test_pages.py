@@ -669,9 +669,7 @@ async def test_new_installation_starts_with_the_first_operator_page():
     api, requests = stub_api(
         installation={"operated": False, "staffed": False},
         operator={"id": "a1"},
-        sessions={"token": fake_token(role="operator"), "renewal": "r"},
-        me={"name": "Асель"},
-        tickets={"ticket": "t"},
+        sessions=JSONResponse({"code": "second-factor-not-set-up", "ticket": "t"}, 401),
         enrolments={"secret": "ABCDEFGH", "qr_code": "data:,", "uri": "otpauth://totp/x"},
     )
     visitor = portal_browser(api)
@@ -679,7 +677,7 @@ async def test_new_installation_starts_with_the_first_operator_page():
     form = {"code": "7K3QD-M0XRT-9AB", "number": "1", "name": "Асель", "password": "2", "key": "k"}
     response = await visitor.post("/operator", data=form)
     assert "ABCD EFGH" in response.text
-    assert (await visitor.post("/operator", data=form)).headers["location"] == "/account/second-factor"
+    assert "ABCD EFGH" in (await visitor.post("/operator", data=form)).text
     assert ("POST", "/api/intake/v1/installation/operator") in [(method, path) for method, path, _ in requests]
 
 

@@ -227,5 +227,5 @@ async def test_registering_a_body_with_an_existing_bin_does_not_rename_it(scorin
 
 async def test_body_without_an_english_name_gets_the_russian_one(scoring: ScoringHarness) -> None:
     registration = {"bin": "990140000384", "kind": "sector-body", "name": {"kk": "Білім", "ru": "Образование"}}
-    await scoring.send_ok(scoring.evaluator_token, "/bodies", registration)
+    await scoring.send_ok(scoring.evaluator_token, "/bodies", registration | {"must_be_new": False})
     assert (await scoring.get_evaluation())["name"]["en"] == "Образование"

@@ -277,6 +277,7 @@ class TestOpenEvaluation:
             "bin": "990140000384",
             "name": {**HEALTH_DEPARTMENT, "kk": letters},
             "kind": "local-executive-body",
+            "must_be_new": False,
         }
         await scoring.send_ok(scoring.evaluator_token, "/bodies", submitted)
         for document in ("sheet.pdf", "sheet.xlsx"):
@@ -383,6 +384,7 @@ class TestSentEvaluation:
     async def test_cannot_approve_during_the_objection_period(self, scoring: ScoringHarness) -> None:
         await scoring.report(CLINIC, *complete_facts())
         await scoring.advance_to_sent()
+        await scoring.send_ok(scoring.body_token, scoring.path("receipt"))
         digest = (await scoring.get_evaluation())["to_sign"]["digest"]
         refusal = await scoring.expect_refusal(
             scoring.evaluator_token, scoring.path("approval"), {"digest": digest}, code="objections-may-come"
@@ -393,6 +395,7 @@ class TestSentEvaluation:
     async def test_can_approve_after_the_objection_deadline(self, scoring: ScoringHarness) -> None:
         await scoring.report(CLINIC, *complete_facts())
         await scoring.advance_to_sent()
+        await scoring.send_ok(scoring.body_token, scoring.path("receipt"))
         scoring.clock.at = APRIL_2023 + timedelta(days=15)
         await scoring.approve()
         assert (await scoring.get_evaluation())["stage"] == "approved"
@@ -545,7 +548,7 @@ class TestApprovedEvaluation:
         await scoring.report(CLINIC, *complete_facts())
         await scoring.advance_to_approved()
         renamed = {"bin": "990140000384", "name": EDUCATION_DEPARTMENT, "kind": "local-executive-body"}
-        await scoring.send_ok(scoring.evaluator_token, "/bodies", renamed)
+        await scoring.send_ok(scoring.evaluator_token, "/bodies", renamed | {"must_be_new": False})
         [data] = await scoring.list_published_events("EvaluationApproved")
         [approval] = (await scoring.get_evaluation())["approvals"]
         assert json.loads(approval["text"])["name"] == data["body_name"] == HEALTH_DEPARTMENT

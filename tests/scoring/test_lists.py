@@ -36,6 +36,7 @@ async def test_next_step_follows_facts_stages_and_the_clock(scoring: ScoringHarn
     for step in ("closing", "computation", "sending"):
         assert await get_next_step(scoring) == step
         await scoring.send_ok(scoring.evaluator_token, scoring.path(step))
+    await scoring.send_ok(scoring.body_token, scoring.path("receipt"))
     assert await get_next_step(scoring) == "body"
     scoring.clock.at += timedelta(days=15)  # ten working days from 3 April end on the 17th
     assert await get_next_step(scoring) == "approval"

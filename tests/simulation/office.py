@@ -102,11 +102,19 @@ class Office:
         """Enter or correct the line of this day's quarter."""
         since = day.replace(month=day.month - (day.month - 1) % 3, day=1)
         entry = {"figure": "poverty-line", "tenge": tenge, "since": since.isoformat(), "source": "Simulation"}
-        await self.command("operator", f"{INTAKE}/acts/{build_edition('calculated').edition.act.code}/figures", entry)
+        await self.command(
+            "operator",
+            f"{INTAKE}/acts/{build_edition('calculated').edition.act.code}/figures",
+            entry | {"change_confirmed": True},
+        )
 
     async def correct_mci(self, kind: str, tenge: str) -> None:
         entry = {"figure": "mci", "tenge": tenge, "since": "2027-01-01", "source": "Simulation"}
-        await self.command("operator", f"{INTAKE}/acts/{build_edition(kind).edition.act.code}/figures", entry)
+        await self.command(
+            "operator",
+            f"{INTAKE}/acts/{build_edition(kind).edition.act.code}/figures",
+            entry | {"change_confirmed": True},
+        )
 
     async def command(self, actor: str, path: str, body: Json, method: str = "POST") -> Json:
         """Send a command that must be accepted."""
@@ -160,7 +168,7 @@ async def _enter_figures_of_2027(office: Office) -> None:
     for act in await office.find("operator", f"{INTAKE}/acts"):
         for figure in {figure["code"] for figure in act["figures"]} & FIGURES_OF_2027.keys():
             entry = {"figure": figure, "tenge": FIGURES_OF_2027[figure], "since": "2027-01-01", "source": "Simulation"}
-            await office.command("operator", f"{INTAKE}/acts/{act['code']}/figures", entry)
+            await office.command("operator", f"{INTAKE}/acts/{act['code']}/figures", entry | {"change_confirmed": True})
 
 
 async def _form_body(office: Office, kind: str) -> None:

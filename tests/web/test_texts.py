@@ -71,6 +71,7 @@ INVALID_VALUES = {
 }
 REFUSALS_WITHOUT_FIELD = {
     *("BodyTooSmall", "NobodyMayPreside", "SecretaryIsParty", "OwnBenefit", "SelfGrantForbidden"),  # several commands
+    "FreshLoginNeeded",  # one of its commands has no password to enter
     *("InvalidInput", "InvalidApplicationFormAnswers", "AnswersNotValid"),  # each of its errors names its own field
     *("AnswersTooLarge", "RowsAlreadyExamined", "CorrectionChangesSteps"),  # about all answers together
     *("DateTooFarFromToday", "SumAboveCeiling"),  # the field is set where it is raised

@@ -254,8 +254,8 @@ problems:
   account-of-no-official:
     title: {kk: Бұл адам қызметкер емес, ru: Этот человек не сотрудник, en: This person is not an official}
     fix:
-      kk: Азамат кодты кеңседен алады, ал пошта мекенжайын өзі өзгертеді. Бұл мүмкін болмаса, кодты серверде `reglament account code` пәрменімен беріңіз.
-      ru: Гражданин получает код в канцелярии, а адрес почты меняет сам. Если это невозможно, выдайте код на сервере командой `reglament account code`.
+      kk: Азамат кодты кеңседен алады, ал пошта мекенжайын өзі өзгертеді. Бұл мүмкін болмаса, кодты сервердің пәрмен жолынан беріңіз.
+      ru: Гражданин получает код в канцелярии, а адрес почты меняет сам. Если это невозможно, выдайте код из командной строки сервера.
       en: A citizen gets a code at the counter, and changes the e-mail address themselves. If that is impossible, give the code on the server, with `reglament account code`.
   fresh-login-needed:
     title: {kk: Бұл сіз екеніңізді растаңыз, ru: "Подтвердите, что это вы", en: Confirm that it is you}

@@ -33,8 +33,8 @@ problems:
       ru: Для вашей роли нужен второй фактор. Срок, в который его можно подключить по одному паролю, истёк.
       en: Your role needs a second factor, and the time to set it up with the password alone is over.
     fix:
-      kk: Оператордан бір реттік код алып, сол арқылы құпиясөз таңдаңыз немесе ЭЦҚ арқылы кіріңіз. Жалғыз оператор кодты серверде `reglament account code` пәрменімен алады.
-      ru: Получите у оператора одноразовый код и выберите с ним пароль либо войдите с ЭЦП. Единственный оператор получает код на сервере командой `reglament account code`.
+      kk: Оператордан бір реттік код алып, сол арқылы құпиясөз таңдаңыз немесе ЭЦҚ арқылы кіріңіз. Жалғыз оператор кодты сервердің пәрмен жолынан алады.
+      ru: Получите у оператора одноразовый код и выберите с ним пароль либо войдите с ЭЦП. Единственный оператор получает код в командной строке сервера.
       en: Get a one-time code from the operator and choose a password with it, or log in by certificate. A sole operator gets the code on the server, with `reglament account code`.
   login-ticket-no-longer-valid:
     title: {kk: Бұл қадам енді жарамсыз, ru: Этот шаг больше не действителен, en: This step is no longer valid}

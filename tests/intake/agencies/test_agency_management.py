@@ -91,6 +91,7 @@ class TestCommandLine:
 
     async def test_bad_input_is_named_and_adds_nothing(self, run: RunCommand, tmp_path: Path) -> None:
         keys, portal = tmp_path / "keys.json", "add egov --ground Law --right portal --issuer https://id.example.kz"
+        portal += " --procedure sozak-2015/hardship"
         keys.write_text(json.dumps({"keys": [PUBLIC_JWK | {"kid": "first"}]}))
         for line, cause in {
             "add treasury --right cases": "--ground",
@@ -151,6 +152,7 @@ class TestPages:
                 assert agency.client_secret not in reloaded + str(browser.cookies)
             assert "&lt;b&gt;Treasury" in (await browser.get("/agencies")).text
 
+    @pytest.mark.usefixtures("password_only_logins")
     async def test_form_survives_the_end_of_the_session(self, counter: IntakeClient) -> None:
         login = {"number": IIN, "password": "a long and unusual phrase"}
         account = {**login, "name": "Operator", "grants": [{"role": "operator"}]}

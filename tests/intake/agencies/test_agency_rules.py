@@ -107,7 +107,7 @@ def test_incoherent_settings_are_refused(fields: dict[str, Any], refusal: type[E
 
 def test_only_a_portals_signing_keys_are_kept() -> None:
     published = [PUBLIC_JWK | {"x5c": ["AAAA"]}, {"kty": "RSA", "use": "enc", "alg": "RSA-OAEP"}]
-    settings = parse_command(**PORTAL | {"procedures": [], "keys": {"keys": published}}).build_settings()
+    settings = parse_command(**PORTAL | {"keys": {"keys": published}}).build_settings()
     validate_agency_settings(settings)
     assert settings.keys == {"keys": [PUBLIC_JWK]}
 

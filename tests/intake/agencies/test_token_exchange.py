@@ -152,7 +152,7 @@ async def test_erasure_revokes_the_token_and_the_next_exchange_starts_afresh(
     assert await returned.get(DRAFTS) == []
 
 
-async def test_portal_acts_only_in_its_procedures_or_in_all_if_it_names_none(counter: IntakeClient) -> None:
+async def test_portal_acts_only_in_its_procedures(counter: IntakeClient) -> None:
     application = f"{PREFIX}/applications/{await counter.register_application()}"
     portal = await add_portal(counter.operator, procedures=["sozak-2015/hardship"])
     user, withdrawal = await portal.log_in(IIN), (f"{application}/withdrawal", {})
@@ -163,5 +163,5 @@ async def test_portal_acts_only_in_its_procedures_or_in_all_if_it_names_none(cou
     assert await user.get(f"{application}/commands") == []
     disclosed = await counter.node.store.pool.fetch("select data from events where type = 'NamesDisclosed'")
     assert [json.loads(row["data"])["agency"] for row in disclosed] == [portal.agency.name]  # for a later erasure
-    await portal.agency.change(procedures=[])
+    await portal.agency.change(procedures=["karaganda-2019/new-business-ideas"])
     assert await (await portal.log_in(IIN)).command(*withdrawal)

@@ -218,6 +218,7 @@ class TestProcedureWithoutCorrections:
         assert (refused.status_code, refused.json()["code"]) == (409, "not-provided-for")
 
 
+@pytest.mark.usefixtures("time_runs_from_delivery")
 async def test_undelivered_request_costs_the_applicant_nothing(correctable_case: CorrectableCase) -> None:
     case, counter = correctable_case, correctable_case.counter
     case.set_clock(25, 15)

@@ -119,6 +119,7 @@ async def test_later_documents_are_refused_if_the_procedure_has_no_such_step(cou
     assert (refused.status_code, refused.json()["code"]) == (409, "no-such-step")
 
 
+@pytest.mark.usefixtures("time_runs_from_delivery")
 async def test_undelivered_request_cannot_be_missed(admitted_case: AdmittedCase) -> None:
     admitted_case.set_clock(30, 10)
     assert (await admitted_case.record_missed()).json()["code"] == "notice-not-delivered-yet"

@@ -11,6 +11,7 @@ from shared.contracts.agency_events import ComplaintDecisionRetractedData
 from shared.contracts.commission import Giving, GrantStopped
 from shared.contracts.complaints import ComplaintDecisionRetracted
 from shared.contracts.intake import RepresentativeNamed
+from shared.contracts.notification import ApplicantNotified
 from shared.documents.issuing import DocumentIssuer
 from shared.eds.command_signer import CommandSignatureRecorder
 from shared.eds.notary import SignatureVerifier
@@ -73,6 +74,7 @@ async def look_up_printed_code(case, text):
 
 @pytest.mark.typesets
 async def test_late_complaint_is_taken_and_lateness_counts_from_the_real_receipt(case):
+    await case.receive_hand_over(ApplicantNotified)
     case.move_clock("2026-06-15 10:00")
     assert (await case.applicant.get(case.path))["complaints"]["last_days"]["decision"] == "2026-06-12"
     complaint = await complain(case, at="2026-06-12 10:00+05:00")  # an applicant cannot backdate

@@ -13,7 +13,7 @@ from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.events import CaseEvent
 from shared.case.questions import build_url_path_for_agency_answer, list_questions_to_agencies
 from shared.contracts.canonical import canonical
-from shared.contracts.hearing import ApplicantObjected, HearingWaived
+from shared.contracts.hearing import ApplicantObjected, HearingWaived, RefusalIntended
 from shared.identity.roles import Role
 from shared.kernel.store.documents import delete_document
 from shared.procedure.editions import PublishedEdition, parse_edition
@@ -88,6 +88,8 @@ async def test_waiver_covers_only_its_announcement_and_an_objection_can_cross_th
     set_clock(counter, "2026-03-11 10:00")
     assert await send(counter, application, "refusal", ground="not-as-required") == "not-heard-yet"
     await send(counter, application, "hearing/announcements", ground="not-as-required")
+    assert await send(counter, application, "refusal", ground="not-as-required") == "notice-not-delivered-yet"
+    await (await RunningCase.open(counter, application)).receive_hand_over(RefusalIntended)
     assert await send(counter, application, "refusal", ground="not-as-required") == "not-heard-yet"
     assert await send_waiver(counter, application) == "accepted"
     assert await send(counter, application, "refusal", ground="not-as-required") == "accepted"
@@ -151,6 +153,7 @@ async def test_unpaid_fee_is_announced_and_left_to_the_executor(counter: IntakeC
     assert (await read_case(counter, application)).progress.ended is None
     letter = await counter.get(f"/applications/{application}/hearing/paper", provider=PROVIDER)
     assert "3 декабря 2025 года" in " ".join(extract_pdf_text(letter.content).split())
+    await (await RunningCase.open(counter, application)).receive_hand_over(RefusalIntended)
     set_clock(counter, "2025-12-04 09:00")
     assert await send(counter, application, "refusal") == "accepted"
 

@@ -37,7 +37,10 @@ def procedures():
 
 async def refuse(case):
     case.move_clock("2026-03-03 10:00")
-    await case.executor.command(f"{case.path}/refusal", {"ground": "unreliable-data", "reasons": "Анықтама жалған."})
+    refusal = {"ground": "unreliable-data", "reasons": "Анықтама жалған."}
+    await case.executor.command(f"{case.path}/hearing/announcements", refusal)
+    await case.applicant.command(f"{case.path}/hearing/waiver", {})
+    await case.executor.command(f"{case.path}/refusal", refusal)
     await case.receive_notice("2026-03-03 10:00", "check-refused")
 
 

@@ -16,6 +16,7 @@ from services.intake.main import app, emit_missing_official_named_events
 from shared.contracts.intake import ContactGiven, Office, OfficialNamed
 from shared.identity.digests import derive_one_time_code
 from shared.identity.roles import AccountRoleGrant, Role
+from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 from shared.identity.tokens import Caller, verify_token
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -228,8 +229,8 @@ class TestOfficialContactDetails:
         assert (contact_event.email.text, contact_event.language) == ("erlan@example.kz", "ru")
 
     async def test_holder_can_replace_their_contact_details(self, counter: IntakeClient) -> None:
-        account = await self.open_account(counter, email="erlan@example.kz")
-        contact = {"email": "own@example.kz", "language": "kk"}
+        account = await self.open_account(counter, email="erlan@example.kz", password=PASSWORD)
+        contact = {"email": "own@example.kz", "language": "kk", "password": PASSWORD}
         response = await counter.post("/accounts/me/contact", contact, Role.EXECUTOR, account=UUID(account))
         assert response.status_code == 200
         data = await counter.get("/accounts/me", Role.EXECUTOR, account=UUID(account))
@@ -276,7 +277,7 @@ class TestUncommittedPasswordChange:
         body = {"number": IIN, "name": "Ерлан Ахметов", "password": PASSWORD, "grants": [EXECUTOR_GRANT]}
         account = (await counter.post("/accounts", body, Role.OPERATOR, provider=None)).json()["id"]
         never_committed = await counter.node.begin_unit_of_work()
-        operator = Caller(account=uuid4(), grants=(), language="kk", expires_at=datetime.now(UTC))
+        operator = Caller(account=SERVER_TOKEN_ACCOUNT, grants=(), language="kk", expires_at=datetime.now(UTC))
         await set_password(
             never_committed, ActorContext(operator), UUID(account), SetPassword(password="another good one")
         )

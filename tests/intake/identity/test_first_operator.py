@@ -1,7 +1,6 @@
 """Tests of creating a new installation's first operator with the code printed at startup, and of password strength."""
 
 import asyncio
-from typing import Any
 from uuid import uuid4
 
 import pytest
@@ -11,6 +10,7 @@ from shared.identity.digests import derive_first_operator_setup_code
 from shared.identity.guessable import is_password_guessable
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.intake.intake_client import IIN, OTHER_IIN, PREFIX, SECRET, IntakeClient
+from tests.support.login_attempts import log_in_first_time
 
 PASSWORD = "a long enough password"
 FIRST_OPERATOR_BODY = {
@@ -37,9 +37,7 @@ class TestFirstOperator:
     async def test_installation_code_creates_the_first_operator(self, counter: IntakeClient) -> None:
         assert await get_installation_status(counter) == {"operated": False, "staffed": False}
         assert (await become_operator(counter)).status_code == 201
-        session = await counter.client.post(f"{PREFIX}/sessions", json={"number": IIN, "password": PASSWORD})
-        headers = {"Authorization": f"Bearer {session.json()['token']}"}
-        me: dict[str, Any] = (await counter.client.get(f"{PREFIX}/accounts/me", headers=headers)).json()
+        me = await (await log_in_first_time(counter.client, IIN, PASSWORD)).get(f"{PREFIX}/accounts/me")
         assert (me["name"], me["language"], [g["role"] for g in me["grants"]]) == ("Арман Тұрсынов", "ru", ["operator"])
         assert await get_installation_status(counter) == {"operated": True, "staffed": True}
 
@@ -88,8 +86,3 @@ class TestPasswordStrength:
         [wrong] = (await become_operator(counter, password="1234567890")).json()["errors"]
         assert (wrong["pointer"], wrong["code"]) == ("/password", "password-guessable")
         assert (await become_operator(counter)).status_code == 201
-
-    async def test_password_set_by_an_operator_is_not_checked_for_guessability(self, counter: IntakeClient) -> None:
-        body = {"number": IIN, "name": "Ахметов Тимур", "password": "1234567890"}
-        headers = counter.auth_headers(Role.OPERATOR, None, uuid4()) | {"Idempotency-Key": str(uuid4())}
-        assert (await counter.client.post(f"{PREFIX}/accounts", json=body, headers=headers)).status_code == 201

@@ -88,8 +88,8 @@ class TestOfficialSession:
             assert (await Device(other).renew(device.renewal)).status_code == 200
 
     async def test_official_session_ends_twelve_hours_after_login(self, device: Device) -> None:
-        for hours in (6, 5.9):
-            await device.advance_time(hours=hours)
+        for _ in range(14):
+            await device.advance_time(hours=0.85)
             assert (await device.renew()).status_code == 200
         await device.advance_time(hours=0.2)
         assert await device.list_sessions() == []
@@ -122,7 +122,7 @@ class TestOfficialSession:
         assert signature not in stored_text
 
     async def test_user_can_list_their_own_sessions(self, device: Device, counter: IntakeClient) -> None:
-        await device.advance_time(hours=1)
+        await device.advance_time(minutes=30)
         phone = await log_in_new_device(counter)
         await create_official(counter, OTHER_IIN)
         await log_in_new_device(counter, OTHER_IIN)
@@ -185,7 +185,7 @@ class TestOfficialSession:
     async def test_fifty_first_session_ends_the_least_recently_used_one(
         self, device: Device, counter: IntakeClient
     ) -> None:
-        await device.advance_time(hours=1)
+        await device.advance_time(minutes=30)
         insert = (
             "insert into sessions(id, account, credentials, device, browser)"
             " select gen_random_uuid(), account, credentials, device, browser"

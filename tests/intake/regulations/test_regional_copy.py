@@ -108,7 +108,9 @@ class TestSocialAssistanceOfAnotherDistrict:
         assert await get_figures() == {"mci": ("2525.00", None), "regional-minimum": (None, "2019-01-01")}
         for tenge in ("3000", "30000"):
             body = {"figure": "regional-minimum", "since": "2019-01-01", "tenge": tenge, "source": "Статистика"}
-            await counter.post("/acts/abai-2019/figures", body, Role.OPERATOR, provider=None)
+            await counter.post(
+                "/acts/abai-2019/figures", body | {"change_confirmed": True}, Role.OPERATOR, provider=None
+            )
         assert (await get_figures())["regional-minimum"] == ("30000.00", None)
 
 

@@ -141,7 +141,7 @@ async def test_household_members_own_erasure_is_passed_on(installation: Installa
     published = await installation.system.nodes["intake"].store.pool.fetch(DISCLOSURES_SQL, agency.name)
     assert [len(json.loads(row["data"])["people"]) for row in published] == [1]  # the household is on no topic
     opened = {"number": case.applicant.relative, "name": "Марат Серікқызы", "grants": []}
-    relative = (await installation.operator.command(f"{INTAKE}/accounts", opened))["id"]
+    relative = (await installation.operator.command(f"{INTAKE}/accounts", opened | {"same_person": True}))["id"]
     assert [(r["what"], r["number"]) for r in await list_agency_readings(installation, relative)] == [
         ("the filed application", None)
     ]

@@ -48,7 +48,7 @@ async def test_representative_signs_the_contract_as_the_applicant_and_is_named_o
     number = installation.new_iin()
     grants = [{"role": "head", "provider": installation.stage.provider_code}, {"role": "applicant"}]
     account = {"name": NAME, "number": number, "grants": grants, "password": DEMO_PASSWORD}
-    await installation.send_ok(installation.operator, "/api/intake/v1/accounts", account)
+    await installation.send_ok(installation.operator, "/api/intake/v1/accounts", account | {"same_person": True})
     await name_representative(filing, number, signs=True)
     representative = await installation.operator.log_in(number, DEMO_PASSWORD)
     assert await list_cases(representative) == [filing.id]

@@ -180,7 +180,7 @@ async def test_help_through_a_list_is_earlier_help(installation: Installation, p
 async def test_listed_person_sees_the_benefit_without_having_applied(paid_list: ExampleCaseDriver) -> None:
     operator, (number, _) = paid_list.stage.operator, paid_list.applicant.people[0]
     account_request = {"number": number, "name": "Айгүл Серікқызы", "grants": [], "password": DEMO_PASSWORD}
-    await operator.command(f"{INTAKE}/accounts", account_request)
+    await operator.command(f"{INTAKE}/accounts", account_request | {"same_person": True})
     caller: Client = await operator.log_in(number, DEMO_PASSWORD)
     [received] = await caller.get("/api/cabinet/v1/received")
     assert (received["sum"], received["day"]) == ("10\N{NO-BREAK SPACE}605 tenge", "2016-05-09")

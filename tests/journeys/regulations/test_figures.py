@@ -20,7 +20,9 @@ async def test_running_case_uses_figures_entered_after_it_began(installation: In
     await case.play_until("register")
     for figure, tenge in (("mci", "5000"), ("regional-minimum", "30000")):
         request = {"figure": figure, "tenge": tenge, "since": "2026-03-03", "source": "an invented law"}
-        await installation.operator.command("/api/intake/v1/acts/sozak-figures/figures", request)
+        await installation.operator.command(
+            "/api/intake/v1/acts/sozak-figures/figures", request | {"change_confirmed": True}
+        )
     await installation.wait_until_consistent("figures:sozak-figures")
     state = await case.play_all_actions()
     secretary = await case.stage.get_client("secretary")
