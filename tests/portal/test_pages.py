@@ -669,7 +669,9 @@ async def test_new_installation_starts_with_the_first_operator_page():
     api, requests = stub_api(
         installation={"operated": False, "staffed": False},
         operator={"id": "a1"},
-        sessions=JSONResponse({"code": "second-factor-not-set-up", "ticket": "t"}, 401),
+        sessions=JSONResponse(
+            {"code": "second-factor-not-set-up", "ticket": "t"}, 401, media_type="application/problem+json"
+        ),
         enrolments={"secret": "ABCDEFGH", "qr_code": "data:,", "uri": "otpauth://totp/x"},
     )
     visitor = portal_browser(api)

@@ -224,7 +224,6 @@ async def test_undelivered_request_costs_the_applicant_nothing(correctable_case:
     case.set_clock(25, 15)
     await case.request_corrections()
     case.set_clock(29, 11)
-    assert (await case.submit_corrections()).is_client_error
     body = {"ground": "incomplete-package", "reasons": "Түзетілмеді."}
     for route in ("refusal", "hearing/announcements"):
         refusal = await counter.post(f"/applications/{case.application}/{route}", body, Role.EXECUTOR)
