@@ -3,10 +3,10 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from services.commission.duties import STEP_KINDS_THAT_CHECK_A_CASE
 from shared.identity.number import compute_check_digit
 from shared.identity.roles import Role
 from shared.procedure.format import Procedure
+from shared.procedure.kinds import STEP_KINDS_THAT_CHECK_A_CASE
 
 DEMO_PASSWORD = "demonstration-only"  # noqa: S105 - a demo installation prints this password
 EXPERT_USERNAMES = ("expert-1", "expert-2")

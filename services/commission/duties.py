@@ -21,12 +21,8 @@ from shared.contracts.intake import CorrectionsAsked, RegistrationCorrected
 from shared.contracts.payment_details import ApplicantDetailsGiven
 from shared.contracts.people import ListRecalculated, PeopleProposed, PersonStruck
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.kinds import STEP_KINDS_THAT_CHECK_A_CASE
 
-STEP_KINDS_THAT_CHECK_A_CASE = ("register", "check", "inquire", "report", "compute-income", "examine")
-"""The kinds of step that count as checking a case.
-
-Assigning a case and forwarding its documents are not included, so a head who does only that may still decide the case.
-"""
 EVENT_TYPES_THAT_CHECK_A_CASE = (
     RegistrationCorrected,
     ApplicantDetailsGiven,

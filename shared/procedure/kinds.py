@@ -89,3 +89,10 @@ def get_service_responsible_for_step_kind(kind: str) -> str | None:
     """
     service = STEP_KINDS[kind].service
     return None if service == NOTIFICATION_SERVICE_NAME else service
+
+
+STEP_KINDS_THAT_CHECK_A_CASE = ("register", "check", "inquire", "report", "compute-income", "examine")
+"""The kinds of step that count as checking a case.
+
+Assigning a case and forwarding its documents are not included, so a head who does only that may still decide the case.
+"""

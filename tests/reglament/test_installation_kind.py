@@ -199,7 +199,7 @@ async def test_real_databases_from_a_demos_home_are_restored_by_the_rules_for_re
     await deployment.drop_databases()
     taken = shutil.copytree(tmp_path / "backup", tmp_path / "old") / "vault" / BACKUP_TIME_FILE
     taken.write_text(json.dumps(json.loads(taken.read_text()) | {"at": "2020-01-01T00:00:00+00:00"}))
-    with pytest.raises(BackupOrRestoreError, match="the limit is 30 days"):
+    with pytest.raises(BackupOrRestoreError, match="--confirm-age"):
         await deployment.restore(tmp_path / "old")
     await deployment.restore(tmp_path / "backup")
     assert InstallationHome.open(tmp_path / "restored").demonstration is REAL

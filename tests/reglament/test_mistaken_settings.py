@@ -10,6 +10,7 @@ from deploy.requirements import RequirementsNotMet
 from reglament.cli import app
 from reglament.distributed.processes import run_api, run_portal
 from reglament.gateway.proxies import read_upstream_urls
+from reglament.gateway.upstream_names import UPSTREAM_NAMES
 from reglament.settings import Settings
 from reglament.storage.backup import create_backup
 from reglament.storage.backup_encryption import BackupOrRestoreError
@@ -65,6 +66,7 @@ def test_mistyped_url_of_another_process_is_named(monkeypatch: pytest.MonkeyPatc
 def test_gateway_names_unreadable_authorities_only_if_it_needs_them(tmp_path, monkeypatch, file) -> None:
     (tmp_path / "text.pem").write_text("not a certificate")
     monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / file))
+    monkeypatch.setenv("CONTAINER_HOSTS", ",".join(f"{name}-api" for name in UPSTREAM_NAMES))
     assert "intake" in read_upstream_urls()
     monkeypatch.setenv("UPSTREAM_INTAKE", "https://127.0.0.1:8000")
     with pytest.raises(ConfigurationError, match=f"SSL_CERT_FILE: .*{file}"):

@@ -403,7 +403,7 @@ class TestBackupAndRestore:
         assert "Traceback" not in result.stderr
         assert [p.name for p in tmp_path.iterdir()] == ["kept"]  # noqa: ASYNC240 - a listing
 
-    async def test_restore_refuses_an_expired_backup_of_a_real_installation(
+    async def test_restore_asks_to_confirm_the_age_of_an_old_real_backup(
         self, demo: RunningDemo, backup: Path, tmp_path: Path
     ) -> None:
         shutil.copytree(backup, tmp_path / "kept")
@@ -411,7 +411,7 @@ class TestBackupAndRestore:
         (tmp_path / "kept" / "vault" / "taken.json").write_text('{"at": "2019-12-02T10:00:00+00:00"}')
         result = demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
         assert result.returncode == 2
-        assert "the limit is 30 days" in result.stderr
+        assert "--confirm-age" in result.stderr
         assert not (tmp_path / "anew").exists()
 
 

@@ -69,6 +69,7 @@ async def test_portal_needs_https_to_a_gateway_on_another_machine():
         await run_portal(Settings(portal_interface="http://web.office.example:8000"))
 
 
+@pytest.mark.server
 @pytest.mark.parametrize(("command", "address"), [("run", ""), ("run", "http://grants.example.kz"), ("stack", "")])
 def test_real_installation_does_not_start_on_a_public_host_without_https(command, address, tmp_path):
     result = run_reglament(command, REGLAMENT_HOME=tmp_path / "home", HOST="0.0.0.0", PORT="0", ADDRESS=address)
