@@ -11,7 +11,6 @@ from services.intake.disputes.complaint import documents, refusals
 from services.intake.disputes.complaint.domain import Complaint, ComplaintFiling, calculate_complaint_deadlines
 from services.intake.disputes.complaint.subjects import choose_complaint_subject, find_likeliest_subject
 from shared.case.annulment import (
-    RegistrationAnnulled,
     is_annulled,
     is_annulment_pending_or_done,
     require_no_annulment_request,
@@ -19,6 +18,7 @@ from shared.case.annulment import (
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_complaints
 from shared.case.loading import load_case
+from shared.case.refusals import RegistrationAnnulled
 from shared.documents.issuing import DocumentIssuer
 from shared.kernel.checks.delays import have_events_arrived
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
