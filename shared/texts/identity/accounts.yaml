@@ -161,6 +161,13 @@ problems:
       kk: ЖСН/БСН мен кодты сізге берілгендей енгізіңіз. Код бір рет қана және бірнеше күн жарамды; ескірсе, жаңасын сұраңыз.
       ru: Введите ИИН/БИН и код так, как вам их выдали. Код одноразовый и действует несколько дней; если срок вышел, попросите новый.
       en: Enter the IIN or BIN and the code as you were given them. A code works once, within a few days; ask for a new one if it is too old.
+  role-cannot-be-limited:
+    title: {kk: Бұл рөл бүкіл жүйеге қолданылады, ru: Эта роль действует во всей системе, en: This role applies to the whole installation}
+    detail: {kk: "Рөл: {role:roles}.", ru: "Роль: {role:roles}.", en: "The role: {role:roles}."}
+    fix:
+      kk: Адам барлық мекеменің деректерін көре алатын болса, рөлді мекемені көрсетпей беріңіз.
+      ru: Если человеку можно видеть данные всех учреждений, выдайте роль без указания учреждения.
+      en: If the person may see the data of all offices, grant the role without naming one.
   body-missing:
     title:
       kk: Бұл рөл бағаланатын белгілі бір орган үшін беріледі

@@ -99,6 +99,7 @@ class TestOpenAccount:
             ({"role": "chancellery", "provider": "karaganda"}, "unknown-provider", "karaganda-region"),
             ({"role": "member", "provider": "karaganda"}, "unknown-provider", "karaganda-region"),
             ({"role": "executor"}, "provider-missing", "executor"),
+            ({"role": "auditor", "provider": "karaganda-region"}, "role-cannot-be-limited", "auditor"),
         ],
     )
     async def test_grant_with_missing_or_unknown_provider_is_refused(

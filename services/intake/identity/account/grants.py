@@ -7,6 +7,7 @@ from collections.abc import Iterable
 
 from services.intake.identity.account.domain import Account
 from services.intake.identity.account.refusals import (
+    RoleCannotBeLimited,
     RoleOnlyForAgencies,
     RoleRequiresServiceProvider,
     RoleRequiresStateBody,
@@ -41,6 +42,7 @@ EVALUATED_STATE_BODY_ROLES = {Role.EVALUATED_BODY, Role.REPORTER}
 
 A user with the reporter role represents one organisation within the state body, not the whole body.
 """
+INSTALLATION_WIDE_ROLES = {Role.OPERATOR, Role.AUDITOR, Role.EVALUATOR}
 
 
 async def validate_role_grant_scope(store: EventStore, grant: AccountRoleGrant, pointer: str = "") -> None:
@@ -52,6 +54,8 @@ async def validate_role_grant_scope(store: EventStore, grant: AccountRoleGrant, 
     if grant.role in AGENCY_ROLES:
         raise RoleOnlyForAgencies().attach_to_field(f"{pointer}/role")
     field = f"{pointer}/provider"
+    if grant.role in INSTALLATION_WIDE_ROLES and (grant.provider or grant.body):
+        raise RoleCannotBeLimited(role=grant.role).attach_to_field(field)
     if grant.role in ROLES_REQUIRING_PROVIDER and grant.provider is None:
         raise RoleRequiresServiceProvider(role=grant.role).attach_to_field(field)
     if grant.role in EVALUATED_STATE_BODY_ROLES and (

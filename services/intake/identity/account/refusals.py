@@ -39,6 +39,13 @@ class RoleRequiresServiceProvider(Refused, code="provider-missing"):
     param_names = ("role",)
 
 
+class RoleCannotBeLimited(Refused):
+    """This role applies to the whole installation, so it cannot be granted for one provider or state body."""
+
+    status = 422
+    param_names = ("role",)
+
+
 class RoleRequiresStateBody(Refused, code="body-missing"):
     """This role must be granted for a specific evaluated state body, but the request names no state body.
 
