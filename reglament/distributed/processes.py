@@ -37,6 +37,7 @@ from reglament.storage.home import WrongInstallationKind
 from reglament.storage.installation_kind import REAL_STARTED_AS_DEMO, require_stored_kind
 from reglament.storage.passwords import DEMO_OPERATOR_TOKEN_FILE, POSTGRES_SERVICE_ROLES
 from reglament.storage.pending_restore import PENDING_RESTORE_FILE, PENDING_RESTORE_MESSAGE
+from reglament.storage.restoration import require_unshared_topics
 from shared.address import bracket_ipv6_address, require_https_if_public
 from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import SERVICES, topics_read_by
@@ -158,6 +159,7 @@ async def run_worker(service: str, settings: Settings) -> None:
             check_sms_settings()
     async with _open_service_node(service, settings) as node:
         cluster = settings.kafka_cluster(service)
+        await require_unshared_topics(node, cluster)
         node.loops["bells"] = partial(send_and_receive_commit_notifications, node.store)
         node.loops["relay"] = partial(run_outbox_relay, node.store, cluster)
         if topics_read_by(service):

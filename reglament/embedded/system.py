@@ -25,6 +25,7 @@ from reglament.service_apps import (
 )
 from reglament.storage import stores
 from reglament.storage.home import InstallationHome
+from reglament.storage.restoration import require_unshared_topics
 from services.intake.agencies.delivery.kafka import KafkaTransport
 from services.intake.main import begin
 from services.portal.http_client import create_http_client
@@ -123,6 +124,7 @@ class EmbeddedSystem:
         except KafkaError as error:
             raise KafkaUnavailable(f"Kafka at {self.cluster.bootstrap} did not become ready: {error}") from None
         for service, node in self.nodes.items():
+            await require_unshared_topics(node, self.cluster)
             node.loops["relay"] = partial(run_outbox_relay, node.store, self.cluster)
             if topics_read_by(service):
                 node.loops["receiver"] = partial(run_kafka_event_receiver, node.store, self.cluster, seal)

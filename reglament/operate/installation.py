@@ -23,6 +23,9 @@ REBUILD_TIMEOUT_SECONDS = 3600.0
 MISSING_EVENTS_WARNING = """
 It takes no commands: other services have {missing} of its events that the backup lacks. `reglament verify` lists them.
 Restore a later backup, or one that holds the complete event store."""
+LOST_WORK_ADVICE = """\
+The work after {taken_at:%Y-%m-%d %H:%M} UTC is not in this backup. Repeat every later erasure. What the bank has paid since then
+is due again: have the executors record it before they send the bank another list."""
 KEYS_RESTORED_ADVICE = "The keys are in {home}. Restore the databases before you start the installation."
 BACKUP_KEY_ADVICE = """\
 The secret key is in {file}. Keep two copies, away from the server and the backups: without it, nobody can restore them.
@@ -251,7 +254,8 @@ def _report_restored(restored: RestoredInstallation, as_json: bool) -> None:
     from reglament.storage.restoration import ADVICE_BY_STATE
 
     print_result(restored.databases, as_json, lambda t: "\n".join(f"restored {name}" for name in t))
-    typer.echo(f"Repeat every erasure that was made after {restored.taken_at:%Y-%m-%d %H:%M} UTC.", err=True)
+    if restored.state != "copy":
+        typer.echo(LOST_WORK_ADVICE.format(taken_at=restored.taken_at), err=True)
     typer.echo(ADVICE_BY_STATE[restored.state], err=True)
 
 

@@ -4,12 +4,12 @@ import asyncio
 import os
 import shutil
 from collections.abc import AsyncIterator, Iterator, Sequence
-from contextlib import asynccontextmanager, contextmanager, nullcontext
+from contextlib import asynccontextmanager, contextmanager, nullcontext, suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import NamedTuple
 
-from asyncpg import Connection
+from asyncpg import Connection, PostgresError
 
 from deploy.postgres.home_lock import find_pid_holding_data_folder_lock
 from deploy.postgres.provision import (
@@ -63,6 +63,10 @@ from shared.texts.bundled_yaml import load_bundled_yaml
 SIGNING_KEY_FILE = "signing-key.pem"
 # Deleting these checkpoints makes the services deliver their events to the restored service again.
 RESET_DELIVERY_CHECKPOINTS_SQL = "delete from cursors where name = $1 or name like 'kafka:%'"
+# Other services are sure to have an event that was copied from them, and every edition of a regulation.
+SELECT_FIRST_EVENTS_SQL = """select id from events
+  where origin is not null or type = 'EditionPublished' order by position limit 100"""
+HAS_ANY_EVENT_SQL = "select exists(select from events where id = any($1::uuid[]))"
 SELECT_CONNECTED_ROLE_SQL = "select min(usename::text) from pg_stat_activity where usename = any($1::text[])"
 
 
@@ -234,6 +238,7 @@ async def _replace_database(
         try:
             await restore_service_database(backup, service, day_files, tools, restored)
             await _require_dump_of_same_kind(backup, file, postgres.build_database_dsn(restored), is_demo)
+            await _require_dump_of_same_history(postgres, backup.locate_file(file), restored)
             await repair_event_store_after_cluster_move(postgres.build_database_dsn(restored, owner), prefix + service)
         except BaseException:
             await _drop_unfinished_databases(admin, [staging])
@@ -252,6 +257,20 @@ async def _require_dump_of_same_kind(backup: BackupFolder, file: str, restored_d
             f"{backup.locate_file(file)} was taken from a {source}, and cannot become part of a {target};"
             " use a backup of the same installation"
         )
+
+
+async def _require_dump_of_same_history(postgres: PostgresCluster, dump: Path, restored: str) -> None:
+    """Refuse a dump that shares no event with this installation's stores. A backup of one service names no installation."""
+    async with open_session(postgres.build_database_dsn(restored)) as connection:
+        rows = await connection.fetch(SELECT_FIRST_EVENTS_SQL)
+    if not rows:
+        return
+    for service in SERVICES:
+        with suppress(PostgresError):  # The database that is being replaced may be damaged.
+            async with open_session(postgres.build_database_dsn(get_database_name(service))) as connection:
+                if await connection.fetchval(HAS_ANY_EVENT_SQL, [row["id"] for row in rows]):
+                    return
+    raise BackupOrRestoreError(f"{dump} is a backup of another installation: none of its events is known here")
 
 
 async def _has_real_databases(cluster: PostgresCluster) -> bool:
@@ -333,7 +352,7 @@ async def restore_databases(
                 cluster.database_name_prefix + service,
             )
         await reapply_personal_data_erasures(cluster)
-        state = await record_restoration(cluster, "copy" if as_copy else "unconfirmed")
+        state = await record_restoration(cluster, "copy" if as_copy else "unconfirmed", datetime.now(UTC))
         await record_backup_completed(
             cluster, backup.read_description().taken_at, is_encrypted=bool(backup.secret_keys)
         )

@@ -81,3 +81,11 @@ async def test_copy_is_marked_and_rejects_the_tokens_of_its_original(original, t
         assert "cannot replace" in (await run(home, "confirm-restore")).stderr
         await run(home, "backup", tmp_path / "backup")
     assert "It is a copy" in (await run(tmp_path / "again", "restore", tmp_path / "backup")).stderr
+
+
+async def test_one_service_is_not_restored_from_another_installation(original, tmp_path):
+    other = tmp_path / "other"
+    await run(other, "demo")
+    await run(other, "backup", tmp_path / "backup", "--service", "commission")
+    refused = await run(original, "restore", tmp_path / "backup", "--service", "commission")
+    assert (refused.returncode, "a backup of another installation" in refused.stderr) == (2, True)

@@ -5,6 +5,7 @@ Until the operator confirms that it replaces the original, it sends nothing to p
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from datetime import datetime
 from logging import WARNING
 from typing import Literal
 
@@ -16,7 +17,8 @@ from shared.telemetry.log import log
 RestorationState = Literal["unconfirmed", "copy"]
 
 CREATE_RESTORATION_TABLE_SQL = """create table if not exists restoration(
-  state text not null check (state in ('unconfirmed', 'copy')), only_row boolean primary key default true check (only_row))"""
+  state text check (state in ('unconfirmed', 'copy')), restored_at timestamptz,
+  only_row boolean primary key default true check (only_row))"""
 SELECT_RESTORATION_SQL = "select state from restoration"
 CONFIRMATION_POLL_SECONDS = 2.0
 
@@ -36,6 +38,10 @@ class Restoration:
             return None
         self.is_copy = state == "copy"
         return state
+
+    async def read_time(self) -> datetime | None:
+        """Return when `reglament restore` created this installation, also after it has replaced its original."""
+        return await self._pool.fetchval("select restored_at from restoration") if self._pool else None
 
     async def run_in_original(self, loop: Callable[[], Awaitable[None]]) -> None:
         """Run a loop that sends something to people or agencies, as soon as this installation may do that."""
