@@ -9,6 +9,7 @@ import pytest
 from fastapi.routing import iter_route_contexts
 
 from reglament.client.client import Client
+from reglament.demo.step_requests import confirm_waiting_requests
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AGENCY_ROLES, Role
 from shared.web.access import RoleGuard
@@ -168,15 +169,19 @@ async def test_household_member_is_refused_every_command_and_colleagues_pay(inst
 
     other = await grant_benefit(installation, "sanatorium")
     account = {"iban": "KZ86125KZT5004100100"}
+    head = await case.stage.get_client("head")
     for each in (case, other):
         await installation.wait_until_consistent(each.application)
         path = f"{COMMISSION}/entitlements/{each.application}/account"
         await installation.send_ok("executor", path, account, method="PUT")
-    done = await installation.send_ok(relative.client, f"{PAYMENTS}/pay-lists", {})
+        await confirm_waiting_requests(head, "sozak-social", each.application)
+    await installation.send_ok(relative.client, f"{PAYMENTS}/pay-lists", {})
+    [done] = await confirm_waiting_requests(head, "sozak-social", None)
     await installation.wait_until_consistent(other.application)
     assert (await other.fetch_case_state(done["after"]))["given"]["payments"]
     await installation.send_refused(relative.client, f"{PAYMENTS}/pay-lists", {"most": 1}, **OWN_CASE)
-    done = await installation.send_ok("executor", f"{PAYMENTS}/pay-lists", {})
+    await installation.send_ok("executor", f"{PAYMENTS}/pay-lists", {})
+    [done] = await confirm_waiting_requests(head, "sozak-social", None)
     assert (await case.fetch_case_state(done["after"]))["given"]["payments"]
 
 

@@ -32,6 +32,7 @@ from tests.journeys.social_assistance import (
     prepare_short_case,
     propose_list,
 )
+from tests.support.confirming import send_confirmed
 from tests.support.variations import exhaustive_case
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
@@ -61,10 +62,10 @@ async def play_stopped_benefit(installation: Installation, *, with_sitting: bool
         await case.perform_action(act)
     await installation.wait_until_consistent(case.application)
     executor, path = await case.stage.get_client("executor"), f"/api/commission/v1/entitlements/{case.application}"
-    await executor.command(f"{path}/payments", {})
+    await send_confirmed(case.stage, f"{path}/payments", {})
     stop = {"number": case.applicant.number, "ground": "institution", "since": "2015-12-05"}
     await executor.command(f"{PAYMENTS}/circumstances", stop)
-    await executor.command(f"{path}/returns", {"sum": MONTHLY_SUM})
+    await send_confirmed(case.stage, f"{path}/returns", {"sum": MONTHLY_SUM, "reference": "PP-1"})
     await installation.wait_until_consistent(case.application)
     return case
 
