@@ -21,7 +21,7 @@ PAID_BENEFIT = [
     Move("draw-pay-list", at="payments"),
 ]
 """It pays 33,727 tenge a month. Its reviews are due at the end of 2026, and two months after this payment."""
-PAID_INNOVATION = load_history("misused-grant-is-partly-returned")[:24]
+PAID_INNOVATION = load_history("misused-grant-is-partly-returned")[:25]
 """It pays 600,000 tenge on 9 November."""
 
 

@@ -308,7 +308,7 @@ async def test_voluntary_return_waits_until_a_successors_decision_is_final(offic
 async def test_debt_under_a_successors_contract_is_not_set_off_against_a_returned_payment(office: Office) -> None:
     """The successor raises 150,000 to 180,000. The payee must end with that less the demand of 20,000."""
     moves = load_history("complainant-gets-the-proposed-sum")
-    again = [replace(move, at=f"{move.at}2", item=move.item and "A2") for move in moves[6:19]]
+    again = [replace(move, at=f"{move.at}2", item=move.item and "A2") for move in moves[6:20]]
     grant = await Grant.start(office, moves + again)
     assert await grant.player.play(Move("bank", nth=0, enter={"outcome": "returned"}))
     await grant.do("record-contract-payment", "commission A2")

@@ -131,6 +131,6 @@ class CasePlayer(ExampleCaseDriver):
         return await super().send_command(handle, path, body, **options)
 
     def find_username_for_step_kind(self, kind: str) -> str:
-        if kind == self.step.kind:
+        if kind == self.step.kind and kind != "determine":
             return DEMO_USERNAME_BY_ROLE[self.step.role]
         return super().find_username_for_step_kind(kind)

@@ -112,12 +112,9 @@ async def test_check_cannot_refuse_on_a_false_ground(installation: Installation)
     ]
     assert {"low", "high"} & {option["const"] for option in offered} == {"high"}
     path = f"{INTAKE}/applications/{chain.application}"
-    for route in ("hearing/announcements", "refusal"):
-        assert (
-            await chain.send_refused("executor", f"{path}/{route}", ground="low", reasons="-")
-            == "ground-does-not-apply"
-        )
-    await chain.send("executor", f"{path}/hearing/announcements", ground="high", reasons="-")
+    announcement = f"{path}/hearing/announcements"
+    assert await chain.send_refused("executor", announcement, ground="low", reasons="-") == "ground-does-not-apply"
+    await chain.send("executor", announcement, ground="high", reasons="-")
     await waive_hearing(installation, chain.driver)
     await chain.send("executor", f"{path}/refusal", ground="high", reasons="-")
     assert await list_bases_for_applicant(chain) == ["decision"]

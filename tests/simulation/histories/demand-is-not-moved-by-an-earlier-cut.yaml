@@ -1,5 +1,6 @@
 - {do: wait, enter: {days: 30}}
 - {do: register, at: counter calculated, enter: {applicant.number: person-1, project.income: '20000', household: [person-4, person-3], project.title: A}, name: A}
+- {do: cabinet, item: A}
 - {do: file-report, at: expertise A, enter: {answers.born: '2020-01-20'}}
 - {do: grant-service, at: commission A, enter: {reasons: Text}}
 - {do: notify, at: notification A}

@@ -19,6 +19,7 @@
 - {do: sign-protocol, by: member, at: sitting A}
 - {do: approve-protocol, by: chair, at: commission A}
 - {do: notify, at: notification A}
+- {do: complete-contract, at: commission A}
 - {do: complete-contract, by: applicant, at: commission A}
 - {do: sign-contract, by: applicant, at: commission A}
 - {do: sign-contract, at: commission A}
@@ -36,6 +37,7 @@
 - {do: sign-protocol, by: member, at: sitting A2}
 - {do: approve-protocol, by: chair, at: commission A2}
 - {do: notify, at: notification A2}
+- {do: complete-contract, at: commission A2}
 - {do: complete-contract, by: applicant, at: commission A2}
 - {do: sign-contract, by: applicant, at: commission A2}
 - {do: sign-contract, at: commission A2}

@@ -5,7 +5,7 @@
 - {do: complain, by: applicant, at: intake A}
 - {do: satisfy-complaint, at: intake A}
 - {do: grant-service, at: commission A2, enter: {what: living-alone, count: '40'}}
-- {do: send-registry, at: payments, enter: {ground: moved-away}}
+- {do: stop-payments, at: benefit A2, enter: {ground: moved-away, since: day-30}}
 - {do: notify, at: notification A2}
 - {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: B}, name: B}
 - {do: grant-service, at: commission B, enter: {what: living-alone, count: '40'}}

@@ -21,6 +21,7 @@
 - {do: sign-protocol, by: member, at: sitting A}
 - {do: approve-protocol, by: chair, at: commission A}
 - {do: notify, at: notification A}
+- {do: complete-contract, at: commission A}
 - {do: complete-contract, by: applicant, at: commission A}
 - {do: sign-contract, by: applicant, at: commission A}
 - {do: sign-contract, at: commission A}
@@ -50,6 +51,7 @@
 - {do: sign-protocol, by: member, at: sitting A2}
 - {do: approve-protocol, by: chair, at: commission A2}
 - {do: notify, at: notification A2}
+- {do: complete-contract, at: commission A2}
 - {do: complete-contract, by: applicant, at: commission A2}
 - {do: sign-contract, by: applicant, at: commission A2}
 - {do: sign-contract, at: commission A2}
