@@ -9,6 +9,7 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.legal_clock import are_overdue_steps_escalated
 from reglament.demo.people import DEMO_OFFICIALS, DEMO_USERNAME_BY_ROLE, EXPERT_USERNAMES, VOTING_ORDER
+from reglament.demo.step_requests import confirm_waiting_requests
 from reglament.examples.format import (
     CASE_OUTCOME_BY_ENDING_ACTION,
     COMMISSION_MEMBER_USERNAMES,
@@ -126,6 +127,9 @@ class BrowserCasePlayer:
         while task := await self.find_next_task(act.do, people):
             self.walker.filler.preferred_choices = (next(votes), *preferences)
             await self.walker.do_task(*task, button=int(act.outcome == "refused"))
+            if act.do == "pay":
+                head = await self.stage.get_client("head")
+                await confirm_waiting_requests(head, self.stage.provider_code, self.application)
             await self.installation.wait_until_consistent(self.application)
             task_count += 1
             if task_count > MAX_TASKS_PER_STEP:

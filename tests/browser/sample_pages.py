@@ -20,6 +20,7 @@ from tests.journeys.installation import Installation
 from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, prepare_case
 from tests.journeys.targeted_assistance import enter_poverty_line, grant_assistance
 from tests.support.agencies import add_agency
+from tests.support.confirming import send_confirmed
 from tests.support.hearing import prepare_heard_case
 from tests.support.law_today import build_grant, prepare_stage
 from tests.support.typed_acts import build_earlier_assistance
@@ -287,7 +288,10 @@ async def _import_sample_spending(case: ExampleCaseDriver, user_text: str) -> st
     reference = f"N{uuid4().hex[:8]}"  # too short to hold the twelve digits of an IIN
     body = {"file": {"name": user_text, "digest": "0" * 64}, "rows": [row | {"sum": "1", "reference": reference}]}
     head = await case.stage.get_client("head")
-    return str((await head.command("/api/intake/v1/providers/sozak-social/imports", body))["id"])
+    imports = "/api/intake/v1/providers/sozak-social/imports"
+    key = str((await head.command(imports, body))["id"])
+    await (await case.stage.get_client("executor")).command(f"{imports}/{key}/approval", {})
+    return key
 
 
 async def _turn_away_sample_package(case: ExampleCaseDriver, user_text: str) -> str:
@@ -370,22 +374,30 @@ async def create_paid_list_case(installation: Installation) -> ExampleCaseDriver
 
 async def _draw_sample_pay_list(installation: Installation, list_case: ExampleCaseDriver) -> str:
     """Pay the third person again after their payment came back, and return the pay list's number."""
-    executor, (number, _) = await list_case.stage.get_client("executor"), list_case.applicant.people[2]
-    returned = await executor.command(
-        f"/api/commission/v1/lists/{list_case.application}/sent-back", {"number": number, "reason": "-"}
-    )
-    account = {"iban": make_fictional_iban(number)}
-    await executor.command(f"/api/commission/v1/entitlements/{returned['id']}/account", account, method="PUT")
+    number, _ = list_case.applicant.people[2]
+    await _enter_account(installation, list_case, await _send_payment_back(list_case, number), number)
+    payments = "/api/commission/v1/payments/sozak-social"
+    drawn = await send_confirmed(list_case.stage, f"{payments}/pay-lists")
+    listed = await (await list_case.stage.get_client("executor")).get(payments, after=drawn["after"])
+    return str(max(pay_list["number"] for pay_list in listed["pay_lists"]))
+
+
+async def _send_payment_back(list_case: ExampleCaseDriver, number: str) -> str:
+    """Return the id of the person's entitlement."""
+    path = f"/api/commission/v1/lists/{list_case.application}/sent-back"
+    return str((await send_confirmed(list_case.stage, path, {"number": number, "reason": "-"}))["id"])
+
+
+async def _enter_account(installation: Installation, list_case: ExampleCaseDriver, share: str, owner: str) -> None:
+    path = f"/api/commission/v1/entitlements/{share}/account"
+    await send_confirmed(list_case.stage, path, {"iban": make_fictional_iban(owner)}, method="PUT")
     await installation.wait_until_consistent(f"{list_case.application}:1")
-    return str((await executor.command("/api/commission/v1/payments/sozak-social/pay-lists", {}))["id"])
 
 
 async def _create_payment_samples(installation: Installation, list_case: ExampleCaseDriver) -> dict[str, str]:
     """Give a returned payment another person's account, and draw a pay list for it that waits for confirmation."""
     share, executor = await _create_returned_payment(list_case), await list_case.stage.get_client("executor")
-    account = {"iban": make_fictional_iban(list_case.applicant.people[1][0])}
-    await executor.command(f"/api/commission/v1/entitlements/{share}/account", account, method="PUT")
-    await installation.wait_until_consistent(f"{list_case.application}:1")
+    await _enter_account(installation, list_case, share, list_case.applicant.people[1][0])
     payments = "/api/commission/v1/payments/sozak-social"
     await executor.command(f"{payments}/pay-lists", {})
     return {"share": share, "confirmation": (await executor.get(f"{payments}/confirmations"))["waiting"][-1]["id"]}
@@ -399,10 +411,7 @@ async def _create_returned_payment(list_case: ExampleCaseDriver) -> str:
     executor, (first, _), (second, _) = await list_case.stage.get_client("executor"), *list_case.applicant.people[:2]
     dead, base_url = {"number": second, "ground": "death", "since": "2016-04-17"}, "/api/commission/v1"
     await executor.command(f"{base_url}/payments/sozak-social/circumstances", dead)
-    returned = await executor.command(
-        f"{base_url}/lists/{list_case.application}/sent-back", {"number": first, "reason": "-"}
-    )
-    return str(returned["id"])
+    return await _send_payment_back(list_case, first)
 
 
 async def create_waiting_case(

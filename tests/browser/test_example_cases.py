@@ -72,7 +72,9 @@ def list_submitted_forms(cases: list[tuple[str, str]]) -> set[Form]:
 
 
 def test_played_cases_submit_every_form_of_all_cases() -> None:
-    assert list_submitted_forms(PLAYED_CASES) == list_submitted_forms(ALL_COUNTER_CASES)
+    """The announcement of a refusal is no step, and the tests of hearings submit its form."""
+    unplayed = list_submitted_forms(ALL_COUNTER_CASES) - list_submitted_forms(PLAYED_CASES)
+    assert {form[0] for form in unplayed} == {"intend-refusal"}
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")

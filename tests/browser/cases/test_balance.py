@@ -1,5 +1,6 @@
 """The applicant and officials read a benefit month by month."""
 
+from reglament.demo.step_requests import confirm_waiting_requests
 from tests.browser.page_checks import LayoutChecker
 from tests.browser.plain_page import read_text
 from tests.browser.visitors import Visitors
@@ -29,7 +30,9 @@ async def test_withheld_month_is_explained_to_applicant_and_official(
     assert "to be withheld for debts: 5 180" in page.read(".now")
     page = await visitors.open_plain("executor", "/payments/withheld-month/draw-pay-list")
     await page.submit()
-    assert "There is no new pay list" in page.read("p.done")
+    assert "Passed on for confirmation" in page.read("p.done")
+    await confirm_waiting_requests(await chain.driver.stage.get_client("head"), "withheld-month", None)
+    await installation.wait_until_consistent(chain.application)
 
     visitors.numbers["family"] = chain.driver.applicant.number
     for reader, width in (("family", 360), ("executor", 1280)):

@@ -1,11 +1,13 @@
 """A head moves in from an untidy table, without JavaScript."""
 
+import json
 from collections.abc import AsyncIterator
 from functools import partial
 from pathlib import Path
 
 import pytest
 
+from reglament.client.client import Answered, Client
 from reglament.client.moving_in import import_table
 from reglament.demo.people import DEMO_PASSWORD
 from reglament.operate.moving_in import _format_preview
@@ -13,13 +15,14 @@ from services.intake.cases.takeover.table import listing
 from services.portal.offices.imports.table_form import build_choice_name
 from tests.browser.plain_page import PlainPage
 from tests.browser.visitors import Visitors
-from tests.journeys.installation import Installation
+from tests.journeys.installation import Installation, Json
 from tests.journeys.officials import hire_official
 from tests.support.waiting import eventually
 from tests.support.whole_system import run_installation
 
 pytestmark = pytest.mark.own_installation
 
+IMPORTS = "/api/intake/v1/providers/sozak-social/imports"
 PAGE = "/imports/sozak-social"
 TABLE = """Список получателей;;;;;;;
 №;Ф.И.О. получателя;ИИН;Село;Вид помощи;Решение;Сумма, тг;Выплачено по
@@ -39,6 +42,18 @@ def name_answers(page: PlainPage, answers: dict[str, str]) -> dict[str, str]:
     """Find each list by the start of its label."""
     names = {one.attrib["aria-label"]: one.attrib["name"] for one in page.select("select[aria-label]")}
     return {next(names[one] for one in names if one.startswith(label)): code for label, code in answers.items()}
+
+
+async def approve_newest_import(installation: Installation, head: Client) -> Json:
+    """Return the import once it has finished."""
+    second = await hire_official(installation, ["executor"], ["sozak-social"])
+    await second.client.command(f"{IMPORTS}/{(await head.get(IMPORTS))[0]['id']}/approval", {})
+
+    async def has_finished() -> bool:
+        return bool((await head.get(IMPORTS))[0]["state"] == "finished")
+
+    await eventually(has_finished)
+    return dict((await head.get(IMPORTS))[0])
 
 
 async def test_head_matches_previews_and_confirms(
@@ -62,6 +77,7 @@ async def test_head_matches_previews_and_confirms(
     assert "Something has changed since the preview" in page.read()
     await page.submit(button="Import the rows")
     assert page.read("h1") == "old.csv"
+    await approve_newest_import(installation, head.client)
 
     client = await installation.operator.log_in(head.number, DEMO_PASSWORD)
     matching = {"values": {"benefit": {"надомники": "taught-at-home"}}}
@@ -72,15 +88,19 @@ async def test_head_matches_previews_and_confirms(
     [problem] = (await import_table(client, "sozak-social", file, matching))["problems"]
     assert problem["code"] == "due-despite-end"
     file.write_text(TABLE.format(installation.new_iin(), 2121))
+    asked = await import_table(client, "sozak-social", file, matching)
+    assert (asked["unanswered"], asked["import"]) == (2, None)
+    confirmation = {"matching": json.dumps(matching), "digest": asked["digest"]}
+    with pytest.raises(Answered, match="import-has-open-questions"):
+        await client.command(f"{IMPORTS}/tables", files={"file": (file.name, file.read_bytes())}, data=confirmation)
+    matching |= {"sheets": {"": {"columns": {"G": "sum"}}}, "answers": {asked["questions"][0]["id"]: "no-bearing"}}
     result = await import_table(client, "sozak-social", file, matching)
-    assert result["import"]["state"] == "finished"
+    assert result["import"]["state"] == "awaiting-approval"
+    await approve_newest_import(installation, client)
     assert "Total of benefit: rows 1 (0 imported earlier), paid 19089.00, due 2121.00" in _format_preview(result)
     matching["values"]["benefit"]["уголь"] = "-"
     again = await import_table(client, "sozak-social", file, matching)
-    assert (again["new"], [one["code"] for one in again["warnings"]]) == (
-        0,
-        ["matched-text-not-found", "column-is-guess"],
-    )
+    assert (again["new"], [one["code"] for one in again["warnings"]]) == (0, ["matched-text-not-found"])
     await page.goto(f"{PAGE}/{result['import']['id']}")
     assert page.select("a[href*=reverse-takeover]")
 
@@ -160,7 +180,7 @@ async def test_page_imports_no_money_on_an_unanswered_guess(
     assert not page.select("[name=confirm]")
     await page.submit(name_answers(page, {"I. ": "no-bearing"}), "Check again")
     await page.submit(button="Import the rows")
-    newest, *_ = await head.client.get("/api/intake/v1/providers/sozak-social/imports")
+    newest = await approve_newest_import(installation, head.client)
     assert (newest["rows"], newest["paid"], newest["due"]) == (4, "6000.00", "7000.00")
     await installation.wait_for_feed()
     returning = [(mother, 11), (installation.new_iin(), 11)]
@@ -173,7 +193,8 @@ async def test_page_imports_no_money_on_an_unanswered_guess(
     [problem] = (await check({"answers": {column["id"]: "paid-only"}}))["problems"]
     assert problem["code"] == "row-resembles-spending"
     answers = dict(zip((row["id"] for row in again["rows"]), ("leave-out", "no-bearing"), strict=True))
-    namesake = (await import_table(head.client, "sozak-social", file, {"answers": answers}))["import"]
+    assert (await import_table(head.client, "sozak-social", file, {"answers": answers}))["import"]
+    namesake = await approve_newest_import(installation, head.client)
     assert (namesake["done"], namesake["skipped"]) == (1, 0)
 
     await page.goto(PAGE)

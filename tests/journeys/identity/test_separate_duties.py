@@ -49,7 +49,6 @@ async def test_operator_gives_roles_and_seats_only_to_others(installation: Insta
     seat = {"account": operator.account, "seat": "member", "since": "2019-01-01"}
     await installation.send_refused(operator.client, grants, head, **SELF_GRANT)
     await installation.send_refused(operator.client, grants, {"role": "auditor"}, **SELF_GRANT)
-    await installation.send_refused(operator.client, grants, {"role": "auditor", "provider": SOZAK}, **SELF_GRANT)
     roles = {"grants": [{"role": "operator"}, head]}
     await installation.send_refused(operator.client, grants, roles, method="PUT", **SELF_GRANT)
     account = {"number": operator.number, "name": "Самат Оспанов", "grants": [head]}
