@@ -10,7 +10,6 @@ from starlette.responses import Response
 from services.portal.api_client import CASE_HANDLING_SERVICES, INTAKE_API_PATH, ApiError, none_if_unavailable
 from services.portal.api_types import PathValue, PrintableDocumentListItem
 from services.portal.document_ids import find_document
-from services.portal.payments.pages import BANK_TABLE_QUERY
 from services.portal.visit import PortalRequestContext
 
 CONTRACTS_PATH = "/api/commission/v1/contracts"
@@ -76,8 +75,7 @@ def _list_files_of_scan(
 async def download_case_document(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
     document = await _find_case_document(visit, params["application"], params["paper"])
-    query = BANK_TABLE_QUERY if document["kind"] == "pay-list" else None
-    return await visit.proxy_file_download(document["href"], params=query)
+    return await visit.proxy_file_download(document["href"])
 
 
 async def _find_case_document(

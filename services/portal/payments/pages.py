@@ -16,7 +16,6 @@ from services.portal.payments.benefit_reviews import benefit_reviews_page
 from services.portal.visit import PageRoute, PortalRequestContext
 
 PAYMENTS_PATH = "/api/commission/v1/payments"
-BANK_TABLE_QUERY = {"cash_apart": "true", "marked_apart": "true"}
 ROWS_PER_PAGE = 25
 RELOAD_SECONDS = 2
 
@@ -91,9 +90,7 @@ async def _fetch_contracts(
 
 async def download_payment_list(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
-    return await visit.proxy_file_download(
-        f"{PAYMENTS_PATH}/{params['provider']}/pay-lists/{params['number']}", params=BANK_TABLE_QUERY
-    )
+    return await visit.proxy_file_download(f"{PAYMENTS_PATH}/{params['provider']}/pay-lists/{params['number']}")
 
 
 async def benefit_entitlement_page(visit: PortalRequestContext) -> Response:

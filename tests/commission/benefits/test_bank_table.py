@@ -9,7 +9,6 @@ from openpyxl import Workbook, load_workbook
 
 from services.commission.benefits.recipient_list.bank_table import (
     BankSpreadsheetRow,
-    FirstSheetOptions,
     stream_bank_spreadsheet,
 )
 
@@ -17,12 +16,12 @@ IIN, BIN = "900101300017", "990140000384"
 HALYK, UNKNOWN = "KZ006010000000000001", "KZ000120000000000001"
 
 
-async def render_table(*batches: list[BankSpreadsheetRow], **options: bool) -> Workbook:
+async def render_table(*batches: list[BankSpreadsheetRow]) -> Workbook:
     async def yield_batches() -> AsyncIterator[list[BankSpreadsheetRow]]:
         for batch in batches:
             yield batch
 
-    chunks = stream_bank_spreadsheet(yield_batches(), "en", FirstSheetOptions(**options))
+    chunks = stream_bank_spreadsheet(yield_batches(), "en")
     return load_workbook(BytesIO(b"".join([chunk async for chunk in chunks])))
 
 
@@ -36,42 +35,37 @@ async def test_first_sheet_holds_only_payments_and_the_second_adds_them_up() -> 
         first, [], [make_line("", cash=True), make_line(""), make_line("", "", "")]
     )
     assert list(payments.values)[1:] == [
-        (1, IIN, "Әлия", HALYK, 100.1, None, "HSBKKZKX", "19", None),
-        (2, BIN, "Әлия", HALYK, 0.2, None, "HSBKKZKX", None, None),
-        (3, IIN, "Әлия", UNKNOWN, 100.1, None, "Unknown bank", "19", None),
-        (4, IIN, "Әлия", "In cash", 100.1, None, None, None, None),
-        (5, IIN, "Әлия", None, 100.1, None, None, None, None),
-        (6, None, None, None, None, None, None, None, None),
+        (1, IIN, "Әлия", HALYK, 100.1, None, "HSBKKZKX", "19", None, None),
+        (2, BIN, "Әлия", HALYK, 0.2, None, "HSBKKZKX", None, None, None),
+        (3, IIN, "Әлия", UNKNOWN, 100.1, None, "Unknown bank", "19", None, None),
+        (5, IIN, "Әлия", None, 100.1, None, None, None, None, None),
+        (6, None, None, None, None, None, None, None, None, None),
     ]
     assert payments["E2"].number_format == "0.00"
     assert summary.title in payments["E1"].comment.text
     rows = list(summary.values)
     assert [row[1:] for row in rows[1:7]] == [(2, 100.3), (1, 100.1), (1, 100.1), (1, 100.1), (1, 0), (6, 400.6)]
-    assert [(code, "Assumed" in remark) for _, code, remark in rows[8:10]] == [("119", True), ("19", True)]
+    assert [(code, "Assumed" in remark) for _, code, remark in rows[9:11]] == [("119", True), ("19", True)]
     assert "accountant" in rows[-1][0]
 
 
-@pytest.mark.parametrize(("cash_apart", "first_sheet"), [(False, [1, 2, 3]), (True, [2])])
-async def test_cash_has_its_own_sheet(cash_apart: bool, first_sheet: list[int]) -> None:
+async def test_cash_has_its_own_sheet() -> None:
     in_cash = make_line("", cash=True)._replace(address="=Абай, 1")
     batches = [in_cash, make_line(HALYK)], [in_cash._replace(warning="stopped")]
-    payments, summary, cash = await render_table(*batches, cash_apart=cash_apart)
-    assert [cell.value for cell in payments["A"][1:]] == first_sheet
+    payments, summary, cash = await render_table(*batches)
+    assert [cell.value for cell in payments["A"][1:]] == [2]
     assert [row[:5] for row in cash.values][1:] == [
         (1, IIN, "Әлия", "=Абай, 1", 100.1),
         (3, IIN, "Әлия", "=Абай, 1", None),
         (None, None, "Total", None, 100.1),
     ]
     assert (cash["D2"].data_type, cash["G3"].value[:10], cash["H3"].value) == ("s", "DO NOT PAY", 100.1)
-    assert ("Of these, to pay from the first sheet", *((1, 100.1) if cash_apart else (2, 200.2))) in summary.values
+    assert ("Of these, to pay from the first sheet", 1, 100.1) in summary.values
 
 
-@pytest.mark.parametrize(("marked_apart", "sums"), [(False, [(100.1,), (0.2,)]), (True, [(100.1, None), (None, 0.2)])])
-async def test_sum_that_must_not_be_paid_is_set_apart(marked_apart: bool, sums: list[tuple]) -> None:
-    payments, summary = await render_table(
-        [make_line(HALYK), make_line(HALYK, "0.20")._replace(warning="stopped")], marked_apart=marked_apart
-    )
-    assert [(row[4], *row[9:]) for row in payments.values][1:] == sums
+async def test_sum_that_must_not_be_paid_is_set_apart() -> None:
+    payments, summary = await render_table([make_line(HALYK), make_line(HALYK, "0.20")._replace(warning="stopped")])
+    assert [(row[4], *row[9:]) for row in payments.values][1:] == [(100.1, None), (None, 0.2)]
     bank, *totals = list(summary.values)[1:5]
     assert bank[1:] == (1, 100.1)
     assert totals == [

@@ -7,7 +7,7 @@ from fastapi import APIRouter, Query, Request, Response
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.api import OfficialOrAuditorCaller
-from services.commission.benefits.recipient_list.bank_table import RequestedFirstSheet, build_bank_spreadsheet_response
+from services.commission.benefits.recipient_list.bank_table import build_bank_spreadsheet_response
 from services.commission.benefits.recipient_list.pay_list import load_payments_of_recipient_list
 from services.commission.benefits.recipient_list.progress import (
     GrantingProgressResponse,
@@ -39,7 +39,6 @@ async def download_pay_list(
     request: Request,
     caller: OfficialOrAuditorCaller,
     language: RequestLanguage,
-    options: RequestedFirstSheet,
 ) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
@@ -49,7 +48,6 @@ async def download_pay_list(
         await load_payments_of_recipient_list(work, case),
         language,
         f"pay-list-{application}.xlsx",
-        options,
     )
 
 

@@ -1,18 +1,16 @@
 """Builds the XLSX spreadsheet of payees and sums that a provider sends to its bank.
 
-The first sheet holds only payments, because programs that import it treat every row as a payment. The totals and the
+The first sheet holds only what the bank pays, because programs that import it treat every row as a payment. The totals and the
 payment codes are on the second sheet. A third lists the payments in cash, if there are any, with room for signatures.
 """
 
 from collections import Counter, defaultdict
 from collections.abc import AsyncIterable, AsyncIterator, Iterable, Iterator, Mapping
 from contextlib import closing
-from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
-from typing import Annotated, Literal, NamedTuple
+from typing import Literal, NamedTuple
 
-from fastapi import Depends, Query
 from openpyxl.comments import Comment
 from openpyxl.worksheet.header_footer import HeaderFooter, HeaderFooterItem
 from openpyxl.worksheet.properties import PageSetupProperties
@@ -61,22 +59,6 @@ ReasonNotToPay = Literal["stopped", "sent-back", "account-replaced"]
 SheetRow = tuple[StreamedCellValue, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class FirstSheetOptions:
-    """What to leave out of the first sheet, so that its column of sums holds only what the bank must pay."""
-
-    cash_apart: Annotated[
-        bool,
-        Query(description="Leave the payments in cash out of the first sheet. The third sheet lists them in any case"),
-    ] = False
-    marked_apart: Annotated[
-        bool, Query(description="Move the sum of a row that must not be paid to a further column")
-    ] = False
-
-
-RequestedFirstSheet = Annotated[FirstSheetOptions, Depends()]
-
-
 class BankSpreadsheetRow(NamedTuple):
     """One payment in the spreadsheet for the bank. A field is empty if its value is unknown or was erased."""
 
@@ -99,19 +81,19 @@ async def find_reason_not_to_pay(work: UnitOfWork, entitlement: Entitlement, ord
 
 
 def build_bank_spreadsheet_response(
-    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, file_name: str, options: FirstSheetOptions
+    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, file_name: str
 ) -> StreamingResponse:
     """Return a response that streams the spreadsheet for the bank while it is built, so that proxies do not time out."""
     headers = {"Content-Disposition": f"attachment; filename={file_name}"}
-    content = stream_bank_spreadsheet(batches, language, options)
+    content = stream_bank_spreadsheet(batches, language)
     return StreamingResponse(content, media_type=XLSX_MEDIA_TYPE, headers=headers)
 
 
 async def stream_bank_spreadsheet(
-    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, options: FirstSheetOptions
+    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language
 ) -> AsyncIterator[bytes]:
     """Yield the bytes of the XLSX spreadsheet for the bank. The event loop can serve other requests between batches."""
-    table = _BankWorkbookBuilder(language, options)
+    table = _BankWorkbookBuilder(language)
     with closing(StreamingXlsxWriter(table.book)) as stream:
         async for lines in batches:
             rows, cash_rows = table.add_payments(lines)
@@ -130,15 +112,13 @@ async def stream_bank_spreadsheet(
 class _BankWorkbookBuilder:
     """Builds the workbook for the bank: one row per payment on the first sheet, and totals per bank on the second."""
 
-    def __init__(self, language: Language, options: FirstSheetOptions) -> None:
+    def __init__(self, language: Language) -> None:
         self._language, self._directory, self._last_position = language, load_bank_directory(), 0
-        self._options = options
         self._counts = Counter[str]()
         self._sums = defaultdict[str, Decimal](Decimal)
         self._banks_by_bic: dict[str, Bank] = {}
         self.book = new_workbook()
-        widths = COLUMN_WIDTHS | MARKED_SUM_COLUMN_WIDTH if options.marked_apart else COLUMN_WIDTHS
-        payments = self._create_payment_sheet("title", widths)
+        payments = self._create_payment_sheet("title", COLUMN_WIDTHS | MARKED_SUM_COLUMN_WIDTH)
         where_totals_are = self._translate_label("totals-note")
         payments.cell(1, list(COLUMN_WIDTHS).index("sum") + 1).comment = Comment(where_totals_are, "", width=260)
         footer = HeaderFooterItem()
@@ -164,7 +144,7 @@ class _BankWorkbookBuilder:
         return sheet
 
     def add_payments(self, lines: Iterable[BankSpreadsheetRow]) -> tuple[list[SheetRow], list[SheetRow]]:
-        """Return the rows of the first sheet and of the sheet for cash. A payment has the same number on both."""
+        """Return the rows of the first sheet and of the sheet for cash. Both share one numbering."""
         rows: list[SheetRow] = []
         cash_rows: list[SheetRow] = []
         for line in lines:
@@ -173,10 +153,8 @@ class _BankWorkbookBuilder:
             to_pay, not_to_pay = ("", amount) if warning else (amount, "")
             if is_cash:
                 cash_rows.append((position, number, name, address, to_pay, "", warning, not_to_pay))
-            if self._options.marked_apart:
-                row = position, number, name, account, to_pay, address, bic, kbe, warning, not_to_pay
-            if not (is_cash and self._options.cash_apart):
-                rows.append(row)
+            else:
+                rows.append((position, number, name, account, to_pay, address, bic, kbe, warning, not_to_pay))
         return rows, cash_rows
 
     def list_cash_total_rows(self) -> list[SheetRow]:
@@ -229,7 +207,7 @@ class _BankWorkbookBuilder:
             if self._counts[group]:
                 yield self._translate_label(group), self._counts[group], self._sums[group]
         yield self._translate_label("total"), self._last_position, sum(self._sums.values(), Decimal(0))
-        left_out = ("not-to-pay", "cash") if self._options.cash_apart else ("not-to-pay",)
+        left_out = ("not-to-pay", "cash")
         if any(self._counts[group] for group in left_out):
             paid = [group for group in self._counts if group not in left_out]
             count, total = sum(self._counts[one] for one in paid), sum((self._sums[one] for one in paid), Decimal(0))

@@ -11,7 +11,6 @@ from services.commission.benefits.entitlement.payer import load_payer
 from services.commission.benefits.recipient_list.bank_table import (
     BankSpreadsheetRow,
     ReasonNotToPay,
-    RequestedFirstSheet,
     build_bank_spreadsheet_response,
     find_reason_not_to_pay,
 )
@@ -46,7 +45,6 @@ async def download_pay_list(
     request: Request,
     caller: OfficialOrAuditorCaller,
     language: RequestLanguage,
-    options: RequestedFirstSheet,
 ) -> Response:
     require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
@@ -60,7 +58,7 @@ async def download_pay_list(
         benefits = await source.load_benefits(await source.load_lines(numbers))
         warnings |= {line: await find_reason_not_to_pay(work, *benefit) for line, benefit in benefits.items()}
     return build_bank_spreadsheet_response(
-        _iter_rows_for_bank_spreadsheet(pay_list, warnings), language, f"pay-list-{number}.xlsx", options
+        _iter_rows_for_bank_spreadsheet(pay_list, warnings), language, f"pay-list-{number}.xlsx"
     )
 
 
