@@ -74,7 +74,9 @@ class ResultActions:
             return await self.record_contract_payment(act)
         if case.procedure.people:
             path = f"/api/commission/v1/lists/{case.application}/payment"
-            return await case.send_confirmed_command(case.find_username_for_step_kind("pay"), path, {})
+            return await case.send_confirmed_command(
+                case.find_username_for_step_kind("pay"), path, {"unbanked": "cash"}
+            )
         await case.wait_until_service_has_events("commission", case.after)
         path = f"/api/commission/v1/entitlements/{case.application}/payments"
         return await case.send_confirmed_command("executor", path, {})

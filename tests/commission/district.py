@@ -198,8 +198,8 @@ class District:
             else await self.read_paid_sums(f"{self.payments_path}/pay-lists/{response['id']}")
         )
 
-    async def pay_approved_list(self, application: UUID) -> list[tuple[int, str]]:
-        await self.office.post_ok(EXECUTOR, f"/lists/{application}/payment")
+    async def pay_approved_list(self, application: UUID, **fields: str) -> list[tuple[int, str]]:
+        await self.office.post_ok(EXECUTOR, f"/lists/{application}/payment", **fields)
         return await self.read_paid_sums(f"/lists/{application}/pay-list.xlsx")
 
     async def read_paid_sums(self, path: str) -> list[tuple[int, str]]:
@@ -207,7 +207,9 @@ class District:
         return sorted((IINS.index(row[1]), f"{row[4]:.2f}") for row in await self.read_table_rows(path))
 
     async def read_table_rows(self, path: str) -> list[Any]:
-        return list(load_workbook(BytesIO((await self.office.get_ok(EXECUTOR, path)).content)).worksheets[0].values)[1:]
+        """Return the rows for the bank, and then those of the sheet for cash."""
+        bank, _, *cash = load_workbook(BytesIO((await self.office.get_ok(EXECUTOR, path)).content)).worksheets
+        return [row for sheet in (bank, *cash) for row in list(sheet.values)[1:] if row[0]]
 
     async def get_reserved_and_owed(self) -> tuple[str, str]:
         """Return the amount reserved in the 2016 budget and the amount that recipients owe."""

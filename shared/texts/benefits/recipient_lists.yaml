@@ -29,6 +29,10 @@ problems:
   nobody-left:
     title: {kk: Тізімде ешкім қалмаған, ru: В списке никого не осталось, en: Nobody is left on the list}
     fix: {kk: Бас тартыңыз., ru: Откажите., en: Refuse it.}
+  unbanked-rule-required:
+    title: {kk: Тізімде банк шоты жоқ адамдар бар, ru: В списке есть люди без банковского счёта, en: Some people on the list have no bank account}
+    detail: {kk: "Олардың саны: {people}.", ru: "Их число: {people}.", en: "Their number is {people}."}
+    fix: {kk: Олардың ақшасын не істеу керегін таңдаңыз., ru: "Выберите, что делать с их деньгами.", en: Choose what happens to their money.}
   not-paid-yet:
     title: {kk: "Тізім әлі төлеуге берілген жоқ", ru: "Список ещё не передан к выплате", en: "The list isn't paid yet"}
     fix: {kk: "Алдымен оны төлеуге беріңіз: банк кестесіне кім кіретіні сонда анықталады.", ru: "Сначала передайте его к выплате: тогда определится, кто войдёт в таблицу для банка.", en: "Pay it first. The payment determines who is included in the bank's table."}

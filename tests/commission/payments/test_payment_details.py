@@ -35,7 +35,8 @@ async def test_unbanked_people_of_every_batch_stay_due_and_go_on_a_later_pay_lis
     assert (list_values(pay)[-1], pay["form"]["required"]) == ("3", ["unbanked"])
     named = (await office.get_json(EXECUTOR, f"/lists/{listed}/unbanked"))["lines"]
     assert [IINS.index(line["number"]) for line in named] == [1, 4, 5]
-    assert await district.pay_approved_list(listed) == [(0, "10605.00"), (3, "10605.00")]
+    assert await office.post_refused(EXECUTOR, f"/lists/{listed}/payment") == "unbanked-rule-required"
+    assert await district.pay_approved_list(listed, unbanked="stay-due") == [(0, "10605.00"), (3, "10605.00")]
     await wait_for_last_batch(office, listed, "PeopleHeld")
     held = (await office.get_json(EXECUTOR, f"{district.payments_path}/entitlements?part=unbanked"))["items"]
     assert sorted(IINS.index(item["iin"]) for item in held) == [1, 4, 5]
@@ -53,8 +54,7 @@ async def test_pay_list_has_the_applicants_address(district: District) -> None:
     await office.put(EXECUTOR, f"/entitlements/{grant}/cash")
     await district.issue_pay_list()
     path = f"{district.payments_path}/pay-lists/1"
-    assert [row[5] for row in await district.read_table_rows(path)] == ["Шу, Абай 7"]
-    assert await district.read_table_rows(f"{path}?cash_apart=true") == []
+    assert [row[3] for row in await district.read_table_rows(path)] == ["Шу, Абай 7"]
 
 
 async def test_bank_table_keeps_the_order_of_a_list_that_takes_several_queries(
@@ -69,15 +69,12 @@ async def test_bank_table_keeps_the_order_of_a_list_that_takes_several_queries(
     assert [(row[0], IINS.index(row[1])) for row in rows] == [(1, 4), (2, 0), (3, 3), (4, 1), (5, 2)]
 
 
-@pytest.mark.parametrize(("unbanked", "rule", "cell"), [({1}, "cash", "Қолма-қол ақшамен"), ({0, 1}, None, None)])
-async def test_list_is_paid_whole_if_cash_is_chosen_or_it_has_no_accounts_at_all(
-    district: District, unbanked: set[int], rule: str | None, cell: str | None
-) -> None:
+@pytest.mark.parametrize("unbanked", [{1}, {0, 1}])
+async def test_list_is_paid_whole_only_if_cash_is_chosen(district: District, unbanked: set[int]) -> None:
     district.unbanked = unbanked
     listed = await district.create_approved_list([0, 1])
-    await district.office.post_ok(EXECUTOR, f"/lists/{listed}/payment", unbanked=rule)
-    _, second = await district.read_table_rows(f"/lists/{listed}/pay-list.xlsx")
-    assert second[3] == cell
+    assert await district.office.post_refused(EXECUTOR, f"/lists/{listed}/payment") == "unbanked-rule-required"
+    assert await district.pay_approved_list(listed, unbanked="cash") == [(0, "10605.00"), (1, "10605.00")]
 
 
 async def test_returned_payment_waits_until_the_same_account_is_entered_again(district: District) -> None:

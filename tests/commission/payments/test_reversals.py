@@ -325,9 +325,7 @@ async def test_banks_tables_mark_the_rows_that_must_no_longer_be_paid(district: 
             1: "ТӨЛЕМЕҢІЗ: қайтарылғаны жазылған",
             2: None,
         }
-        assert [
-            IINS.index(row[1]) for row in await district.read_table_rows(f"{path}?marked_apart=true") if row[4]
-        ] == [2]
+        assert [IINS.index(row[1]) for row in await district.read_table_rows(path) if row[4]] == [2]
 
 
 class TestRepayments:

@@ -15,8 +15,7 @@ class PayListedRecipients(BackdatableCommand):
 
     unbanked: UnbankedPeopleRule | None = Field(
         None,
-        description="What happens to people without a bank account. By default, their money stays due. If nobody on"
-        " the list has an account, the default is to pay everybody at their listed address",
+        description="What happens to people without a bank account. It is required if the list has any",
     )
 
 

@@ -30,6 +30,7 @@ from services.commission.benefits.recipient_list.domain import GrantedRecipientB
 from services.commission.benefits.recipient_list.refusals import (
     PersonNotPaidThroughRecipientList,
     RecipientListStillBeingProcessed,
+    UnbankedRuleRequired,
 )
 from services.commission.benefits.recipient_list.shares import (
     find_or_build_listed_person_entitlement,
@@ -75,13 +76,8 @@ class RecipientListAmountsDue(NamedTuple):
         return f"{self.each * people:.2f}"
 
     def resolve_rule_for_people_without_account(self, chosen: UnbankedPeopleRule | None) -> UnbankedPeopleRule | None:
-        """Return the rule for people without a bank account: the `chosen` one, or by default that their money stays
-        due.
-
-        If nobody on the list has an account, the list is not meant for bank transfers. The default is then None:
-        everybody is paid.
-        """
-        return chosen or ("stay-due" if 0 < len(self.unbanked) < self.people else None)
+        """Their money stays due if an earlier release queued the payment without a choice."""
+        return chosen or ("stay-due" if self.unbanked else None)
 
 
 @router.command(
@@ -124,6 +120,8 @@ async def pay_approved_recipient_list(
     await require_grant_confirmed(work, case)
     if (due := await calculate_recipient_list_payment(work, case)) is None:
         raise RecipientListStillBeingProcessed
+    if due.unbanked and command.unbanked is None and not get_confirming_official(acting):
+        raise UnbankedRuleRequired(people=len(due.unbanked))
     rule, payment = (
         due.resolve_rule_for_people_without_account(command.unbanked),
         await load_recipient_list_payment(work, case),

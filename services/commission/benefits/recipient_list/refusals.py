@@ -35,3 +35,11 @@ class PersonNotPaidThroughRecipientList(Refused, code="not-paid-by-list"):
 
 class PaidListNotLowered(Refused):
     """Money has been sent to people on the list, and the office's own mistake is not claimed from them. This is assumed."""
+
+
+class UnbankedRuleRequired(Refused):
+    """Some `people` on the list have no bank account, so `unbanked` must say what happens to their money."""
+
+    status = 422
+    field = "/unbanked"
+    param_names = ("people",)
