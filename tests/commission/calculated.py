@@ -48,5 +48,7 @@ async def recalculate(
     """Return the error code if it is refused. In 2016 the law asked for no hearing."""
     answers = {"rate": rate, **{f"animals.{row}.tag": tag for row, tag in enumerate(tags, 1)}}
     path = f"/determinations/{application}/recalculations"
-    response = await district.office.post(HEAD, path, since=since, answers=answers, reasons="-", **fields)
+    response = await district.office.post(
+        HEAD, path, since=since, answers=answers, reasons="-", total_confirmed=True, **fields
+    )
     return None if response.is_success else str(response.json()["code"])

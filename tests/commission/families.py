@@ -32,7 +32,7 @@ async def move(district: District, application: UUID, month: int, *members: int,
     household = [{"number": IINS[member], "name": "Айгүл Серікқызы Омарова"} for member in members]
     body = {"since": f"2016-{month:02}-01", "answers": build_answers(len(members) + 1), "household": household}
     path = f"/determinations/{application}/recalculations"
-    response = await district.office.post(HEAD, path, reasons="-", **body | fields)
+    response = await district.office.post(HEAD, path, reasons="-", total_confirmed=True, **body | fields)
     return None if response.is_success else str(response.json()["code"])
 
 

@@ -60,6 +60,7 @@ async def recalculate(
         answers=build_answers(len(members), income),
         household=[{"number": IINS[member], "name": "Айгүл Серікқызы Омарова"} for member in members],
         reasons="-",
+        total_confirmed=True,
         **more,
     )
 
@@ -106,6 +107,7 @@ async def send_review_forms(district: District, family: UUID) -> None:
             answers={f"household.{cell}": text for cell, text in cells.items() if cell},
             household=form["household"]["default"],
             reasons="-",
+            total_confirmed=True,
         )
     assert await find_review_offer(district, family) is None
 

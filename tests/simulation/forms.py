@@ -22,6 +22,7 @@ STATED_SUMS = [{"departure_sum": str(tenge)} for tenge in range(10_000, 200_000,
 EXTENSIONS = [{"until": f"day+{days}"} for days in (300, 900)]
 """An obligation's new day must follow its present one, which is later than any day of the history."""
 NEVER_FILLED = {"signature", "at", "same_person", "same_people", "happened_on", "cash"}
+CONFIRMED_SUMS = {"difference_confirmed", "total_confirmed"}
 UUID_PATTERN = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 PLAIN_VALUE_BY_FIELD = {
     "project.amount": "600000",
@@ -63,7 +64,9 @@ def fill_plainly(schema: Json, enter: Json, path: str = "") -> Any:
         return {
             name: fill_plainly(inner, enter, inner_path)
             for name, inner, inner_path in _iter_fields(schema, path)
-            if _is_required(schema, name) or any(f"{given}.".startswith(f"{inner_path}.") for given in enter)
+            if _is_required(schema, name)
+            or name in CONFIRMED_SUMS
+            or any(f"{given}.".startswith(f"{inner_path}.") for given in enter)
         }
     if schema.get("type") == "array":
         return _fill_list(schema, path)

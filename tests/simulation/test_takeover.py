@@ -263,7 +263,13 @@ async def test_recalculation_adds_no_month_after_the_imported_end(office: Office
     await office.system.settle()
     [row] = (await office.find("official", path))["items"]
     answers = {"household.1.born": "1990-05-14", "household.1.income": "0", "conditional": "false"}
-    body = {"since": "2026-10-01", "answers": answers, "reasons": "No income", "replace_stated": True}
+    body = {
+        "since": "2026-10-01",
+        "answers": answers,
+        "reasons": "No income",
+        "replace_stated": True,
+        "total_confirmed": True,
+    }
     await office.command("head", f"{COMMISSION}/determinations/{row['record']}/recalculations", body)
     await office.system.settle()
     assert (await read_statement(office))["committed"] == 2 * 37060
@@ -296,7 +302,13 @@ async def test_first_answers_of_an_imported_month_are_not_expected_in_later_mont
     answers = {"household.1.born": "1990-05-14", "household.1.income": "0", "conditional": "false"}
     old_refusal = {"refused_work": "true", "refused_work_on": "2020-01-15"}
     for since, entered in (("2026-11-01", answers), ("2026-10-01", answers | old_refusal)):
-        body = {"since": since, "answers": entered, "reasons": "No income", "replace_stated": True}
+        body = {
+            "since": since,
+            "answers": entered,
+            "reasons": "No income",
+            "replace_stated": True,
+            "total_confirmed": True,
+        }
         await office.command("head", f"{COMMISSION}/determinations/{row['record']}/recalculations", body)
         await office.system.settle()
     assert (await office.find("official", f"{COMMISSION}/benefit-reviews"))["items"] == []

@@ -23,7 +23,7 @@ async def test_withheld_month_is_explained_to_applicant_and_official(
     await installation.wait_until_consistent(chain.application)
     await send_as_applicant(chain, "hearing/waiver")
     await installation.wait_until_consistent(chain.application)
-    await chain.send("head", recalculations, since="2026-02-01", reasons=REASONS)
+    await chain.send("head", recalculations, since="2026-02-01", reasons=REASONS, total_confirmed=True)
     await installation.set_clock("2026-03-10 10:00")
     await installation.wait_until_consistent(chain.application)
     page = await visitors.open_plain("executor", f"/entitlements/{chain.application}")

@@ -159,7 +159,10 @@ async def test_only_a_head_replaces_a_stated_sum(district: District) -> None:
         district.office.grants[official] += (AccountRoleGrant(role=Role.EXECUTOR, provider="akimat"),)
     application = await apply(district, rate="100")
     assert await grant(district, application, "plain", departure_sum="700", departure="-") is None
-    path, change = f"/determinations/{application}/recalculations", {"answers": {"rate": "800"}, "reasons": "-"}
+    path, change = (
+        f"/determinations/{application}/recalculations",
+        {"answers": {"rate": "800"}, "reasons": "-", "total_confirmed": True},
+    )
     assert await send(district, path, since="2016-06-01", **change) == "stated-sum-would-be-replaced"
     assert await send(district, path, since="2016-06-01", replace_stated=True, **change) == "not-your-provider"
     assert await recalculate(district, application, "2016-06-01", rate="800", replace_stated=True) is None

@@ -301,7 +301,7 @@ async def test_lower_index_reduces_a_fixed_benefit_until_a_complaint_undoes_it(
     family = await grant_family(district, what="fixed")
     await district.issue_pay_list()
     path = f"/determinations/{family}/recalculations"
-    body = {"since": "2016-04-01", "reasons": "-"}
+    body = {"since": "2016-04-01", "reasons": "-", "total_confirmed": True}
     assert await office.post_refused(HEAD, path, **body) == "nothing-to-recalculate"
     figures = tmp_path / "figures.yaml"
     figures.write_text("mci: {title: {kk: a, ru: a, en: a}, since: {2016-01-01: {tenge: '2021', source: a}}}")

@@ -220,6 +220,7 @@ async def test_month_of_zero_is_not_blamed_on_another_grant(district: District, 
         answers=build_answers(3) | {"household.4.income": "300000.00"},
         household=[{"number": IINS[member], "name": "Айгүл Серікқызы Омарова"} for member in (SPOUSE, CHILD, NEWBORN)],
         reasons="-",
+        total_confirmed=True,
     )
     departures.undo()
     other = await district.create_application(NEWBORN, answers=build_answers(0, income=0))

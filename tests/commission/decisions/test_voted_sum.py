@@ -100,7 +100,7 @@ async def test_new_year_changes_only_the_index_and_the_head_confirms_that(region
     assert [line["value"] for line in command["says"] if line["format"] == "money"] == ["21208.00", "20200.00"]
     assert (command["blocked"], "difference_confirmed" in command["form"]["required"]) == (None, True)
     assert await get_voted_sum(office, application) == "20200.00"
-    assert await office.post_refused(HEAD, grant, total="21208", difference_confirmed=False) == "sum-differs-from-vote"
+    assert await office.post_refused(HEAD, grant, total="21208") == "sum-differs-from-vote"
     await office.post_ok(HEAD, grant, total="21208", difference_confirmed=True)
     assert await get_voted_sum(office, application) == "20200.00"
 
@@ -114,7 +114,7 @@ async def test_months_that_another_grant_takes_after_the_vote_need_confirmation(
     await office.post_ok(EXECUTOR, f"/entitlements/{other}/stop", ground="moved-away", since="2019-12-02")
     command, grant = await get_grant_command(office, application), f"/determinations/{application}/grant"
     assert [line["value"] for line in command["says"] if line["format"] == "money"] == ["10100.00", "20200.00"]
-    assert await office.post_refused(HEAD, grant, difference_confirmed=False) == "sum-differs-from-vote"
+    assert await office.post_refused(HEAD, grant) == "sum-differs-from-vote"
     await office.post_ok(HEAD, grant, total="10100", difference_confirmed=True)
     assert await get_voted_sum(office, application) == "20200.00"
 
@@ -160,4 +160,4 @@ async def test_index_that_is_corrected_after_the_vote_needs_confirmation(region:
     await office.deliver_event("intake", f"figures:{act}", figure)
     assert await get_voted_sum(office, application) == "20200.00"
     grant = f"/determinations/{application}/grant"
-    assert await office.post_refused(HEAD, grant, difference_confirmed=False) == "sum-differs-from-vote"
+    assert await office.post_refused(HEAD, grant) == "sum-differs-from-vote"

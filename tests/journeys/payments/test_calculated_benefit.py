@@ -101,7 +101,8 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
     assert await chain.send_refused("executor", path, **born) == "not-your-provider"
     assert await chain.send_refused("head", path, **born | {"since": "2026-04-01"}) == "month-outside-benefit"
     assert await chain.send_refused("head", path, **born | {"answers": {"conditional": "?"}}) == "answers-not-valid"
-    assert await chain.send_refused("head", path, **born, total_confirmed=False) == "new-total-not-confirmed"
+    assert await chain.send_refused("head", path, **born) == "new-total-not-confirmed"
+    born["total_confirmed"] = True
     await chain.leave_in_budget(Decimal(37059))
     assert await chain.send_refused("head", path, **born) == "budget-spent"
     await chain.leave_in_budget(Decimal(37060))
@@ -164,11 +165,18 @@ async def test_late_reduction_has_its_own_hearing_and_complaint(installation: In
     head = await chain.driver.stage.get_client("head")
     await draw_pay_list(chain, "2026-03-02")
     await chain.driver.stage.move_demo_clock(local_time("2026-09-07 10:00"))
-    richer = {"since": "2026-03-01", "answers": build_answers("330000"), "reasons": "Табыс өсті."}
+    richer = {
+        "since": "2026-03-01",
+        "answers": build_answers("330000"),
+        "reasons": "Табыс өсті.",
+        "total_confirmed": True,
+    }
     await chain.send("head", path, **richer, announce=True)
     household = [*(await get_recalculation_form(chain))["household"]["default"], NEWBORN]
     born = build_answers("300000", "2026-02-25")
-    await chain.send("head", path, since="2026-03-01", answers=born, household=household, reasons="Бала туды.")
+    await chain.send(
+        "head", path, since="2026-03-01", answers=born, household=household, reasons="Бала туды.", total_confirmed=True
+    )
     assert (await get_state(chain))["hearing"]["state"] == "open"
     await chain.confirm_heads_request()
     assert await draw_pay_list(chain, "2026-09-14") == ["37060.00"]

@@ -9,7 +9,7 @@ async def test_benefit_is_recalculated_once_its_successor_is_withdrawn(installat
     chain = await grant_assistance(installation, "withdrawn-successor")
     old = chain.application
     path = f"{COMMISSION}/determinations/{old}/recalculations"
-    change = {"since": "2026-02-01", "reasons": "Кедейлік шегі түзетілді."}
+    change = {"since": "2026-02-01", "reasons": "Кедейлік шегі түзетілді.", "total_confirmed": True}
     await chain.cancel_on_complaint("2026-02-13 09:00")
     await enter_poverty_line(chain, "2026-01-01", "37000")
     assert await chain.send_refused("head", path, **change) == "nothing-to-recalculate"

@@ -220,7 +220,9 @@ def _add_sum_confirmation_fields(grant: CandidateCommand, procedure: Procedure) 
         return replace(grant, omitted_fields=(*grant.omitted_fields, "difference_confirmed"))
     is_different = "voted_total" in grant.summary_values
     checkbox = checkbox_field() if is_different else checkbox_field(is_optional=True, shown_after=SumDiffersFromVote)
-    return replace(grant, schema={"difference_confirmed": checkbox})
+    return replace(
+        grant, schema={"difference_confirmed": checkbox}, example={**grant.example, "difference_confirmed": True}
+    )
 
 
 async def _build_summary_for_deciding_official(

@@ -20,7 +20,7 @@ class GrantApplication(BackdatableCommand):
       Send `separate` to grant a new benefit instead.
     - `total`: the sum in tenge that the official was shown. The command fails if the sum has changed since.
     - `difference_confirmed`: whether the official accepts a sum that differs from the one that a commission voted for.
-      Send `false` to have such a sum refused. If it is left out, the sums are not compared.
+      Without it, such a sum is refused.
     - `departure`: the head's reasons for granting although the calculation advises otherwise, or has no result.
     - `departure_sum`: with `departure`, each payment in tenge, in place of the benefit's formula.
     - `replies`: with a `departure_sum` below the calculation, the answer to each objection, by the objection's id.
@@ -32,7 +32,7 @@ class GrantApplication(BackdatableCommand):
     in_kind: PrintedText | None = None
     renews: str | None = Field(None, max_length=64)
     total: TengeAmount | None = None
-    difference_confirmed: bool | None = None
+    difference_confirmed: bool = False
     departure: PrintedText | None = None
     departure_sum: GrantSum | None = None
     replies: ObjectionAnswers = Field(default_factory=dict)

@@ -157,7 +157,7 @@ async def _require_sum_as_expected(
     total = gives.total if gives else case.standing_vote and case.standing_vote.sum
     if total and command.at is None and command.total not in (None, Decimal(total)):
         raise BenefitAmountChanged(total=total)
-    if gives and command.difference_confirmed is False and not command.departure_sum:
+    if gives and not (command.difference_confirmed or command.departure_sum):
         voted = await calculate_benefit_as_voted(work, case, gives)
         if voted and voted.total != gives.total:
             raise SumDiffersFromVote(voted=voted.total, total=gives.total)

@@ -111,7 +111,7 @@ def _offer_corrected_index(
         omitted_fields=tuple(
             name for name in ("answers", "household", "replies", "replace_stated") if name not in schema
         ),
-        example={"answers": None, "household": None, "replies": {}},
+        example={"answers": None, "household": None, "replies": {}, "total_confirmed": True},
         example_refusals=REFUSALS_OF_EXAMPLE,
         present_values=present,
         summary_values=summary,
@@ -150,7 +150,12 @@ def _offer_period(
         if "answers" in schema
         else {},
         # An imported sum has no answers to keep, and trying to keep them would show the command as blocked.
-        example={"answers": {} if has_imported_sum(case, since) else None, "household": None, "replies": {}},
+        example={
+            "answers": {} if has_imported_sum(case, since) else None,
+            "household": None,
+            "replies": {},
+            "total_confirmed": True,
+        },
         example_refusals=REFUSALS_OF_EXAMPLE,
         present_values=present,
         summary_values=summary,

@@ -23,7 +23,7 @@ class RecalculateBenefit(Command):
     - `announce`: if a payment falls, announce that to the applicant and change nothing yet. Send the command again
       without it after the hearing.
     - `replies`: the answer to each objection of that hearing, by the objection's id.
-    - `total_confirmed`: send `false` to be told the new total instead of recalculating.
+    - `total_confirmed`: the official has seen the new total. Without it, the command only answers with that total.
     """
 
     since: PlausibleDate = Field(examples=["2026-03-01"])
@@ -33,5 +33,5 @@ class RecalculateBenefit(Command):
     replies: ObjectionAnswers = Field(default_factory=dict)
     replace_stated: bool = False
     announce: bool = False
-    total_confirmed: bool | None = None
+    total_confirmed: bool = False
     signature: Signature | None = None

@@ -62,7 +62,7 @@ async def recalculate_benefit(
     assert gives
     if await announce_unheard_reduction(work, case, before, change, command):
         return case.subject
-    if command.total_confirmed is False:
+    if not command.total_confirmed:
         raise refusals.NewTotalNotConfirmed(before=before.total, total=gives.total)
     change = add_outcome_of_hearing(case, before, change, command)
     await decide_recalculations(work, acting, issuer, case, entitlement, [change], command.signature)
