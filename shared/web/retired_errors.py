@@ -8,5 +8,6 @@ RETIRED_CODES = {
     "no-payment-left": "A recalculation could not take away every payment. The schedule may now be empty.",
     "payment-already-repaid": "A repaid payment could not be recorded as returned. That money is now refunded.",
     "raised-month-already-repaid": "A repaid month could not be raised. That money is now refunded.",
+    "repayment-needs-reference": "Two equal repayments could not wait without a reference. It is now always required.",
     "returned-payment-was-repaid": "A treasury could not return a repaid payment. The repayment is now refunded.",
 }

@@ -301,9 +301,6 @@ problems:
   repayment-already-recorded:
     title: {kk: "Бұл ақшаның қайтарылғаны бұрын жазылған", ru: "Этот возврат денег уже записан", en: "This repayment is already recorded"}
     fix: {kk: "Бұл басқа төлем болса, оның өз күні мен құжатын көрсетіңіз.", ru: "Если это другой платёж, укажите его день и документ.", en: "If this is another one, enter its own day and reference."}
-  repayment-needs-reference:
-    title: {kk: "Сомасы мен күні осындай қайтару растауды күтіп тұр", ru: "Возврат с той же суммой и днём уже ждёт подтверждения", en: "A repayment with the same sum and day awaits confirmation"}
-    fix: {kk: "Бұл басқа төлем болса, банк құжатының нөмірін көрсетіңіз.", ru: "Если это другой платёж, укажите номер документа банка.", en: "If this is another one, add the number of the bank's paper."}
   bank-date-in-future:
     title: {kk: "Бұл күн әлі келген жоқ", ru: "Этот день ещё не наступил", en: "This day is in the future"}
     fix: {kk: "Күнін банк құжатымен салыстырыңыз.", ru: "Сверьте дату с документом банка.", en: "Compare the date with the bank's paper."}

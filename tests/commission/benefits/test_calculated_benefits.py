@@ -211,7 +211,7 @@ async def test_figure_from_a_file_indexes_a_repaid_month_too(
     district.set_date(10, 20)
     assert await district.issue_pay_list() == [(0, "7000.00"), (1, "7000.00")]
     assert await recalculate(district, repaid, "2016-10-01", rate="350") is None
-    await district.office.post_ok(EXECUTOR, f"/entitlements/{repaid}/returns", sum="100")
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{repaid}/returns", sum="100", reference="PP-21")
     figures = tmp_path / "figures.yaml"
     figures.write_text("poverty-line: {title: {kk: a, ru: a, en: a}, since: {2016-10-01: {tenge: '1300', source: a}}}")
     monkeypatch.setenv("REGLAMENT_FIGURES", str(figures))
@@ -277,7 +277,7 @@ async def test_reduction_of_a_paid_month_is_owed(district: District) -> None:
     assert await district.issue_pay_list() == [(0, "1200.00")]
     assert await recalculate(district, application, "2016-06-01", rate="0") is None
     assert await district.get_reserved_and_owed() == ("1200.00", "300.00")
-    await district.office.post_ok(EXECUTOR, f"/entitlements/{application}/returns", sum="300")
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{application}/returns", sum="300", reference="PP-22")
     await require_journal_to_agree(district)
 
 

@@ -29,7 +29,7 @@ async def awaits_resumption(case):
 
 async def test_cancelled_stop_refunds_what_was_repaid(case):
     office = case.office
-    await office.post_ok(EXECUTOR, f"{case.entitlement}/returns", sum="1000")
+    await office.post_ok(EXECUTOR, f"{case.entitlement}/returns", sum="1000", reference="PP-21")
     await decide(office, case.id, await complain(office, case.id, "stop"), at=office.clock.at)
     assert not await awaits_resumption(case)
     assert (await office.get_json(EXECUTOR, case.entitlement))["due"] == "1000.00"

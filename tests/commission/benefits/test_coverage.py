@@ -93,7 +93,7 @@ class TestOnceAYear:
         await district.record_circumstance(0, "2016-04-19")
         widow = await district.create_application(WIDOW, answers=build_answers(1))
         for repaid, held_for_import, refusal in (("4999", {2016}, "given-already"), ("1", set(), None)):
-            assert await send(district, husband, "returns", sum=repaid) is None
+            assert await send(district, husband, "returns", sum=repaid, reference="PP-21") is None
             assert find_claim(await load_current_case(district, husband)).periods == held_for_import
             assert await grant(district, widow, "fire") == refusal
 
@@ -121,7 +121,7 @@ class TestOnceAYear:
         self, district: District, husband: UUID, is_replaced: bool, is_granted_again: bool, owed: str
     ) -> None:
         await district.issue_pay_list()
-        assert await send(district, husband, "returns", sum="5000", voluntary=True) is None
+        assert await send(district, husband, "returns", sum="5000", reference="PP-22", voluntary=True) is None
         newest = await replace_grant(district, husband, "fire") if is_replaced else husband
         district.set_date(4, 25)
         assert await send(district, newest, "stop", ground="moved-away", since="2016-04-22") is None
@@ -136,7 +136,7 @@ class TestOnceAYear:
     ) -> None:
         await district.issue_pay_list()
         await district.record_circumstance(0, "2016-04-19")
-        assert await send(district, husband, "returns", sum="5000") is None
+        assert await send(district, husband, "returns", sum="5000", reference="PP-23") is None
         widow = await grant_family(district, WIDOW, what="fire")
         await district.issue_pay_list()
         assert await send(district, husband, "returns/undone", reason="-") is None
@@ -170,7 +170,7 @@ class TestRepaidMonth:
         return husband
 
     async def test_widow_keeps_it_when_the_repayment_is_cancelled(self, district: District, husband: UUID) -> None:
-        assert await send(district, husband, "returns", sum="200") is None
+        assert await send(district, husband, "returns", sum="200", reference="PP-24") is None
         widow = await grant_family(district, WIDOW, what="quarter")
         assert await get_sums(district, widow) == {4: 100, 5: 100, 6: 100}
         assert await send(district, husband, "returns/undone", reason="-") is None
@@ -188,7 +188,7 @@ class TestRepaidMonth:
         widow = await grant_family(district, WIDOW, what="quarter")
         other = await grant_family(district, 2, what="quarter")
         assert await move(district, other, 5, CHILD) is None
-        assert await send(district, husband, "returns", sum="200") is None
+        assert await send(district, husband, "returns", sum="200", reference="PP-25") is None
         assert await list_causes(district, widow) == ["month-freed"]
         assert await move(district, other, 4, WIDOW) is None
         assert await list_causes(district, widow) == []
@@ -197,7 +197,7 @@ class TestRepaidMonth:
         widow = await grant_family(district, WIDOW, what="quarter")
         assert await move(district, widow, 4) == "recalculation-changes-nothing"
         assert await list_causes(district, widow) == []
-        assert await send(district, husband, "returns", sum="200") is None
+        assert await send(district, husband, "returns", sum="200", reference="PP-26") is None
         assert await list_causes(district, widow) == ["month-freed"]
         assert await move(district, widow, 4) is None
         assert await get_sums(district, widow) == {4: 100, 5: 100, 6: 100}
@@ -220,7 +220,7 @@ async def test_decision_form_shows_the_households_recent_stops_and_open_debts(di
     lines = await read_lines(WIDOW, CHILD)
     assert (lines["household_stops"][-13:], lines["household_debts"][-6:]) == (", 19.04.2016)", ": 400)")
     assert await read_lines(WIDOW) == {}
-    assert await send(district, husband, "returns", sum="400") is None
+    assert await send(district, husband, "returns", sum="400", reference="PP-27") is None
     assert list(await read_lines(WIDOW, CHILD, on="2016-11-05")) == ["household_stops"]
     assert await read_lines(WIDOW, CHILD, on="2016-11-06") == {}
 

@@ -42,7 +42,7 @@ class TestRefund:
         first = await pay_april(district)
         newest = await replace_grant(district, first, "quarter")
         await stop_from(district, newest, 4)
-        assert await post(district, first, "returns", sum="10") is None
+        assert await post(district, first, "returns", sum="10", reference="PP-21") is None
         await decide(district.office, newest, await complain(district.office, newest, "stop"))
         assert (await read_months(district, first))[0] == {"granted": 600, "sent": 600, "repaid": 10, "due": 10}
         assert await pay_until_june(district) == ["1210.00"]
@@ -56,7 +56,7 @@ class TestRefund:
         case = await load_current_case(district, application)
         assert select_payment_message(case, case.get_latest_event(PaymentMade))[0] == "goods-handed-over"
         await stop_from(district, application, 4)
-        assert await post(district, application, "returns", sum="10") is None
+        assert await post(district, application, "returns", sum="10", reference="PP-22") is None
         assert await post(district, application, "resumption", ground="moved-away", reason="-") is None
         district.set_date(5, 20)
         for amount, is_money in (("10.00", True), ("1000.00", False)):
@@ -198,7 +198,7 @@ class TestReduction:
         assert await district.get_reserved_and_owed() == ("1800.00", "1200.00")
         told = (await load_current_case(district, successor)).get_latest_event(BenefitRecalculated)
         assert told.owed_in_all == "1200.00"
-        assert await post(district, first, "returns", sum="1200") is None
+        assert await post(district, first, "returns", sum="1200", reference="PP-23") is None
         assert await read_totals(district) == {"committed": 1800, "sent": 1800, "repaid": 1200}
 
     async def test_debt_that_an_earlier_release_lost_is_claimed_only_by_an_official(self, district: District) -> None:
@@ -285,7 +285,7 @@ class TestWithholding:
         await district.issue_pay_list()
         newest = await replace_grant(district, first, "quarter")
         assert await recalculate(district, newest, "2017-01-01", rate="400") is None
-        assert await post(district, first, "returns", sum="30") is None
+        assert await post(district, first, "returns", sum="30", reference="PP-24") is None
         assert await post(district, first, "write-offs", sum="20", reason="-") is None
         assert (await read_totals(district, 2017))["owed"] == 150
         clock.at = datetime(2017, 2, 1, 5, tzinfo=UTC)

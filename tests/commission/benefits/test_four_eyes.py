@@ -106,7 +106,7 @@ async def test_stop_counts_at_once_but_repayment_and_resumption_wait(district: D
     await confirm_only_request(district)
     for command, body, owed in (
         ("stop", {"ground": "moved-away", "since": "2016-04-12"}, ["1000.00"]),
-        ("returns", {"sum": "400"}, ["1000.00", "600.00"]),
+        ("returns", {"sum": "400", "reference": "PP-1"}, ["1000.00", "600.00"]),
         ("returns/undone", {"reason": "-"}, ["600.00", "1000.00"]),
         ("resumption", {"ground": "moved-away", "reason": "-"}, ["1000.00", "0.00"]),
     ):

@@ -31,7 +31,9 @@ async def indebted(district: District) -> UUID:
 
 async def ask_about_surplus(district: District, application: UUID, tenge: int) -> list[str]:
     """Return what is owed and what would be paid back, as the refusal states them."""
-    problem = (await district.office.post(EXECUTOR, f"/entitlements/{application}/returns", sum=str(tenge))).json()
+    problem = (
+        await district.office.post(EXECUTOR, f"/entitlements/{application}/returns", sum=str(tenge), reference="PP-21")
+    ).json()
     assert problem["code"] == "returned-too-much"
     return re.findall(r"\d+", problem["detail"])
 
@@ -41,7 +43,10 @@ async def test_repayment_of_a_withheld_debt_is_paid_back(district: District, ind
     assert await district.issue_pay_list() == [(0, "200.00")]
     offered = await district.office.get_json(EXECUTOR, f"/entitlements/{indebted}/commands")
     assert "record-surplus" in [command["name"] for command in offered if not command["blocked"]]
-    assert await post(district, indebted, "returns", sum="150", on="2016-05-19", voluntary=True) == "debt-was-open"
+    assert (
+        await post(district, indebted, "returns", sum="150", reference="PP-22", on="2016-05-19", voluntary=True)
+        == "debt-was-open"
+    )
     assert await post(district, indebted, "returns", sum="150", on="2016-05-19", **CONFIRMED) is None
     assert await pay_until_june(district) == ["550.00"]
     assert await read_totals(district) == {"committed": 1350, "sent": 1350, "repaid": 150}

@@ -267,7 +267,7 @@ async def test_raise_grants_no_month_that_was_left_out_for_another_grant(distric
     await district.issue_pay_list()
     await district.record_circumstance(0, "2016-04-19")
     widow = await grant_family(district, SPOUSE)
-    await district.office.post_ok(EXECUTOR, f"/entitlements/{husband}/returns", sum="60000")
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{husband}/returns", sum="60000", reference="PP-21")
     assert await list_causes(district) == ["month-freed"]
     assert await keep(district, widow) is None
     await enter_figure(district, "43000.00")

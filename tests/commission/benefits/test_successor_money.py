@@ -61,7 +61,7 @@ async def test_claimed_sum_of_an_earlier_month_holds_the_year_until_it_is_repaid
     await district.office.post_ok(EXECUTOR, f"/entitlements/{successor}/stop", **stop)
     anew = await district.create_application(0, received_at=district.office.clock.at)
     assert await grant(district, anew, "once", count="1000") == "given-already"
-    await district.office.post_ok(EXECUTOR, f"/entitlements/{old}/returns", sum="1000")
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{old}/returns", sum="1000", reference="PP-21")
     assert await grant(district, anew, "once", count="1000") is None
 
 
@@ -70,7 +70,9 @@ async def test_claimed_sum_of_an_earlier_month_holds_the_year_until_it_is_repaid
 async def test_spared_sum_holds_the_year_while_any_of_it_is_kept(district, is_replaced, given_back, refusal) -> None:
     application = await district.create_grant(0, "once", count="1000")
     await district.issue_pay_list()
-    await district.office.post_ok(EXECUTOR, f"/entitlements/{application}/returns", sum=given_back, voluntary=True)
+    await district.office.post_ok(
+        EXECUTOR, f"/entitlements/{application}/returns", sum=given_back, reference="PP-22", voluntary=True
+    )
     if is_replaced:
         application = await replace_grant(district, application, "once", count="1000")
     await district.office.post_ok(

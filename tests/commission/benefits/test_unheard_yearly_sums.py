@@ -133,7 +133,7 @@ class TestKeptSum:
         self, district: District, husband: UUID, is_granted_again: bool, payee: int
     ) -> None:
         await demand_part(district.office, husband, tenge="5000.00")
-        assert await post(district, husband, "returns", sum="5000") is None
+        assert await post(district, husband, "returns", sum="5000", reference="PP-21") is None
         if is_granted_again:
             await grant_family(district, WIFE, what="fire")
         await withdraw_demand(district.office, husband)
@@ -144,7 +144,7 @@ class TestKeptSum:
         self, district: District, husband: UUID
     ) -> None:
         await revoke(district.office, husband)
-        assert await post(district, husband, "returns", sum="5000") is None
+        assert await post(district, husband, "returns", sum="5000", reference="PP-22") is None
         await grant_family(district, WIFE, what="fire")
         await quash_revocation(district.office, husband)
         assert await district.issue_pay_list() == [(WIFE, "5000.00")]

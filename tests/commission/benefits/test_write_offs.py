@@ -82,7 +82,7 @@ async def test_successors_voluntary_return_settles_no_later_debt(district: Distr
     """The return lowers April. The stop claims all of June's 600, so that is what the write-off forgives."""
     newest = await replace_grant(district, await pay_april(district), "quarter")
     await pay_until_june(district)
-    assert await post(district, newest, "returns", sum="100", voluntary=True) is None
+    assert await post(district, newest, "returns", sum="100", reference="PP-21", voluntary=True) is None
     await stop_from(district, newest, 6)
     assert [month.get("owed") for month in await read_months(district, newest)] == [None, None, 600]
     assert await post(district, newest, "write-offs", reason="-") is None
@@ -101,7 +101,7 @@ async def test_voluntary_return_beside_a_forgiven_refund_revives_no_write_off(di
     assert await post(district, application, "payments") is None
     assert await post(district, application, "returns/undone", reason="-") is None
     assert await post(district, application, "write-offs", reason="-") is None
-    assert await post(district, application, "returns", sum="100", voluntary=True) is None
+    assert await post(district, application, "returns", sum="100", reference="PP-22", voluntary=True) is None
     await stop_from(district, application, 4)
     totals = await read_totals(district)
     assert (totals["written_off"], totals["owed"]) == (1000, 300)

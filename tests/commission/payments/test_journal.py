@@ -381,7 +381,7 @@ class TestErasure:
         await catch_up(district.office)
         query = "select key, payee from views.journal where application = $1 and payee is not null"
         key, payee = await district.office.store.pool.fetchrow(query, listed)
-        await send(district, key, "returns", sum="605")
+        await send(district, key, "returns", sum="605", reference="PP-21")
         await send(district, key, "write-offs", reason="-")
         await self.erase(district, payee)
         settled = {"repaid": 605, "written_off": 10_000}

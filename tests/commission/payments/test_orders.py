@@ -196,7 +196,7 @@ async def test_repaid_payment_that_also_comes_back_is_refunded(district: Distric
     grant = await district.create_grant(0)
     await district.issue_pay_list()
     await district.record_circumstance(0, "2016-04-15")
-    await district.office.post_ok(EXECUTOR, f"/entitlements/{grant}/returns", sum="1000.00")
+    await district.office.post_ok(EXECUTOR, f"/entitlements/{grant}/returns", sum="1000.00", reference="PP-21")
     assert await treasury.report(name_pay_list(district), (1, "returned")) == []
     assert (await district.office.get_json(EXECUTOR, f"/entitlements/{grant}"))["due"] == "1000.00"
 

@@ -121,7 +121,7 @@ class TestCircumstance:
         district.set_date(5, 20)
         await district.record_circumstance(0, "2016-04-25", "moved-away")
         assert await district.get_reserved_and_owed() == ("23210.00", "12605.00")
-        await shared_office.post_ok(EXECUTOR, f"/entitlements/{own}/returns", sum="1500.01")
+        await shared_office.post_ok(EXECUTOR, f"/entitlements/{own}/returns", sum="1500.01", reference="PP-21")
         assert await district.get_reserved_and_owed() == ("21709.99", "11104.99")
         district.set_date(6, 1)
         assert await district.issue_pay_list() == []

@@ -9,6 +9,7 @@ from uuid import UUID
 import pytest
 
 from reglament.demo.environment import make_fictional_iban
+from services.commission.benefits.entitlement import four_eyes
 from services.commission.payments.payment.domain import IssuedPayList, PayListLine
 from services.notification.cabinet.payments import list_benefit_payments
 from services.notification.received.schemas import build_benefit_response_for_applicant
@@ -197,7 +198,7 @@ class TestMistakenReturn:
         assert await district.get_reserved_and_owed() == ("2000.00", "1000.00")
         lines = [line for number in (1, 2) for line in await treasury.read(name_pay_list(district, number))]
         assert [line.get("stopped") for line in lines] == [None, True]
-        assert await send(district, paid, "returns", sum="1000") is None
+        assert await send(district, paid, "returns", sum="1000", reference="PP-21") is None
         assert await district.get_reserved_and_owed() == ("1000.00", "0.00")
         assert await read_cabinet(district, paid) == ("1000.00", "1000.00", "0.00")
 
@@ -336,17 +337,25 @@ class TestRepayments:
 
     async def test_equal_instalments_both_count_while_they_wait(self, district: District, owing: UUID) -> None:
         await hold_requests(district)
-        assert await send(district, owing, "returns", sum="200") is None
+        with pytest.MonkeyPatch.context() as patch:  # An earlier release took a repayment without a reference.
+            pin = four_eyes._pin_command
+
+            async def pin_without_reference(*args: Any) -> Any:
+                return (await pin(*args)).model_copy(update={"reference": None})
+
+            patch.setattr(four_eyes, "_pin_command", pin_without_reference)
+            assert await send(district, owing, "returns", sum="200", reference="A") is None
         district.set_date(4, 27)
-        assert await send(district, owing, "returns", sum="200") is None
-        assert await send(district, owing, "returns", sum="200") == "repayment-needs-reference"
+        assert await send(district, owing, "returns", sum="200", reference="A") is None
+        unnamed = await district.office.post(EXECUTOR, f"/entitlements/{owing}/returns", sum="200")
+        assert [error["pointer"] for error in unnamed.json()["errors"]] == ["/reference"]
         assert await send(district, owing, "returns", sum="200", reference="B") is None
         district.set_date(4, 29)
         await confirm_requests(district)
         repayments = (await get_entitlement(district, owing))["repayments"]
         assert [(r["on"], r["reference"]) for r in repayments] == [
             ("2016-04-20", None),
-            ("2016-04-27", None),
+            ("2016-04-27", "A"),
             ("2016-04-27", "B"),
         ]
 
@@ -362,7 +371,10 @@ class TestRepayments:
         )
 
     async def test_impossible_repayment_is_refused(self, district: District, owing: UUID) -> None:
-        assert await send(district, owing, "returns", sum="1", on="2016-04-19") == "bank-date-before-payment"
+        assert (
+            await send(district, owing, "returns", sum="1", reference="PP-22", on="2016-04-19")
+            == "bank-date-before-payment"
+        )
         assert (await get_offers(district, owing))["record-return"]["form"]["properties"]["reference"]["send_blank"]
         response = await district.office.post(EXECUTOR, f"/entitlements/{owing}/returns", sum="-1", reference="\u200b")
         assert [error["pointer"] for error in response.json()["errors"]] == ["/sum", "/reference"]
@@ -370,7 +382,7 @@ class TestRepayments:
 
     async def test_cancelled_repayment_is_no_new_stop(self, district: District, owing: UUID) -> None:
         for amount in ("200", "300"):
-            await send(district, owing, "returns", sum=amount)
+            await send(district, owing, "returns", sum=amount, reference="PP-23")
         assert "repayment" in (await get_offers(district, owing))["take-return-back"]["form"]["required"]
         assert await send(district, owing, "returns/undone", reason="-", repayment=1) is None
         assert await send(district, owing, "returns/undone", reason="-", repayment=1) == "unknown-repayment"
@@ -423,7 +435,7 @@ class TestStanding:
         for command, fields in (
             ("sent-back", {"month": APRIL, "reason": "-"}),
             ("stop", {"ground": "moved-away", "since": "2016-05-10"}),
-            ("returns", {"sum": "150"}),
+            ("returns", {"sum": "150", "reference": "PP-1"}),
             ("returns/undone", {"reason": "-"}),
             ("resumption", {"ground": "moved-away", "reason": "-"}),
         ):

@@ -144,7 +144,7 @@ async def test_reduction_waits_for_the_hearing_and_an_increase_does_not(installa
         "The benefit was recalculated after the hearing"
         in (await open_path(installation, head, f"/cases/{chain.application}")).text
     )
-    await chain.send_confirmed(f"{COMMISSION}/entitlements/{chain.application}/returns", sum="10000")
+    await chain.send_confirmed(f"{COMMISSION}/entitlements/{chain.application}/returns", sum="10000", reference="PP-21")
     assert await chain.get_reserved() == "55908.00"
 
     await chain.send("head", path, **richest, announce=True)

@@ -211,7 +211,9 @@ async def test_stopped_person_is_shown_as_struck_and_not_erased_while_in_debt(in
     await installation.send_refused(installation.operator, erasure, code="grant-runs", status=409)
     owing = await executor.get(f"{COMMISSION}/payments/sozak-social/entitlements", part="owing", after=after)
     [share] = [entry["id"] for entry in owing["items"] if entry["iin"] == left]
-    await send_confirmed(case.stage, f"{COMMISSION}/entitlements/{share}/returns", {"sum": "10605.00"})
+    await send_confirmed(
+        case.stage, f"{COMMISSION}/entitlements/{share}/returns", {"sum": "10605.00", "reference": "PP-21"}
+    )
     await installation.wait_until_consistent(f"{case.application}:1")
     await installation.send_ok(installation.operator, erasure)
     assert (await executor.get(f"{COMMISSION}/entitlements/{share}"))["name"] == ""

@@ -28,7 +28,7 @@ class TestMonthlyBenefit:
         await case.stage.move_demo_clock(case.parse_local_time("2016-01-05 10:00"))
         await send_confirmed(case.stage, f"{path}/payments")
         await executor.command(f"{path}/stop", {"ground": "moved-away", "since": "2015-12-20"})
-        done = await send_confirmed(case.stage, f"{path}/returns", {"sum": "1000.00"})
+        done = await send_confirmed(case.stage, f"{path}/returns", {"sum": "1000.00", "reference": "PP-21"})
         given = (await case.fetch_case_state(done["after"]))["given"]
         assert [p["sum"] for p in given["payments"]] == ["5946.00"]
         assert (given["stopped"]["since"], given["owed"]) == ("2015-12-01", "2964.00")

@@ -134,15 +134,21 @@ class ChooseCashPayment(Command):
     """Records that the recipient is paid in cash instead of into a bank account."""
 
 
-@published_as("RecordReturn")
-class RecordOverpaymentRepayment(Command):
-    """Records that the recipient repaid all or part of an overpayment, or more than that."""
+class QueuedRepayment(Command):
+    """An earlier release may have queued it without a reference."""
 
     sum: RepaidSum
     on: DayMoneyCame = None
     reference: BankReference | None = None
     voluntary: IsVoluntary = False
     surplus_confirmed: IsSurplusConfirmed = False
+
+
+@published_as("RecordReturn")
+class RecordOverpaymentRepayment(QueuedRepayment):
+    """Records that the recipient repaid all or part of an overpayment, or more than that."""
+
+    reference: BankReference
 
 
 @published_as("UndoReturn")

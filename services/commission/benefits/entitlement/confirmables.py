@@ -83,7 +83,7 @@ UPHELD_RETURN = Confirmable(
 )
 REPAYMENT = Confirmable(
     kind="repayment",
-    command=commands.RecordOverpaymentRepayment,
+    command=commands.QueuedRepayment,
     offered_as=("record-return", "record-surplus", "record-voluntary-return"),
     run=run_on_entitlement(repayments.record_repayment),
     require_current=rely_on_handler,

@@ -10,7 +10,7 @@ from services.commission.benefits.entitlement.commands import (
     CancelLastRepayment,
     CancelWriteOff,
     ChooseCashPayment,
-    RecordOverpaymentRepayment,
+    QueuedRepayment,
     RecordPaymentReturnedByBank,
     SetBankAccount,
 )
@@ -86,7 +86,7 @@ async def describe_payment(
 
 
 async def describe_repayment(
-    work: UnitOfWork, request: ConfirmationRequest, command: RecordOverpaymentRepayment, language: Language
+    work: UnitOfWork, request: ConfirmationRequest, command: QueuedRepayment, language: Language
 ) -> QueuedCommandDetails:
     values = await describe_fields(work, request, command, language)
     if request.state == "waiting" and not command.voluntary:

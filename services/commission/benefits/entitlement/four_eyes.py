@@ -9,7 +9,6 @@ from uuid import UUID, uuid4
 from services.commission.benefits.confirmation.confirmable import Confirmable
 from services.commission.benefits.confirmation.domain import ConfirmationKind, ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import (
-    list_duplicate_confirmation_requests,
     queue_if_effective,
 )
 from services.commission.benefits.confirmation.refusals import ConfirmationOutdated
@@ -24,7 +23,7 @@ from services.commission.benefits.entitlement.payment_handlers import (
 from services.commission.benefits.entitlement.payout import (
     plan_payout,
 )
-from services.commission.benefits.entitlement.refusals import PaymentSumChanged, RepaymentNeedsReference
+from services.commission.benefits.entitlement.refusals import PaymentSumChanged
 from services.commission.benefits.entitlement.returns import identify_returned_payment
 from services.commission.benefits.entitlement.values import get_payment_outcomes_stream_id
 from shared.case.case import Case
@@ -44,9 +43,6 @@ async def queue_on_entitlement[CommandT: Command](
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
     command = await _pin_command(work, case, entitlement, command)
     request = build_entitlement_request(work, confirmable, acting.account, case, entitlement, command)
-    is_bare_repayment = isinstance(command, commands.RecordOverpaymentRepayment) and not command.reference
-    if is_bare_repayment and await list_duplicate_confirmation_requests(work, request):
-        raise RepaymentNeedsReference
     await queue_if_effective(work, lambda within: confirmable.run(within, acting, request, command), request)
     return str(key)
 
@@ -62,7 +58,7 @@ async def _pin_command[CommandT: Command](
 ) -> CommandT:
     """Fill in the day, payment and sum that a command means now, so that it means the same when it is confirmed."""
     fields: dict[str, object] = {}
-    if isinstance(command, commands.RecordPaymentReturnedByBank | commands.RecordOverpaymentRepayment):
+    if isinstance(command, commands.RecordPaymentReturnedByBank | commands.QueuedRepayment):
         fields["on"] = resolve_day_money_came(work, case, command.on)
     if isinstance(command, commands.RecordPaymentReturnedByBank):
         fields["payment"] = (await identify_returned_payment(work, case, entitlement, command)).ordinal

@@ -178,13 +178,6 @@ class RepaymentAlreadyRecorded(Refused):
     field = "/reference"
 
 
-class RepaymentNeedsReference(Refused):
-    """A repayment with the same sum and day waits for confirmation. Add `reference` if this is another one."""
-
-    status = 422
-    field = "/reference"
-
-
 class BankDateInFuture(Refused):
     """The day on which the money came cannot be in the future."""
 

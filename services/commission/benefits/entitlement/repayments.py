@@ -7,7 +7,7 @@ from uuid import UUID
 
 from services.commission.benefits.confirmation.handlers import get_confirming_official
 from services.commission.benefits.entitlement.chain import BenefitChain, iter_earlier_entitlements, load_chain
-from services.commission.benefits.entitlement.commands import CancelLastRepayment, RecordOverpaymentRepayment
+from services.commission.benefits.entitlement.commands import CancelLastRepayment, QueuedRepayment
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import is_stopped_sum_granted_again
 from services.commission.benefits.entitlement.forfeits import lift_forfeit_in_chain, require_may_give_back
@@ -43,9 +43,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
 
-async def record_repayment(
-    work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordOverpaymentRepayment
-) -> str:
+async def record_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: QueuedRepayment) -> str:
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
     chain = await load_chain(work, case, entitlement)
 
@@ -113,7 +111,7 @@ async def _require_no_debt_elsewhere(work: UnitOfWork, chain: BenefitChain, bene
 
 
 def _require_surplus_confirmed(
-    acting: ActorContext, chain: BenefitChain, entitlement: Entitlement, command: RecordOverpaymentRepayment
+    acting: ActorContext, chain: BenefitChain, entitlement: Entitlement, command: QueuedRepayment
 ) -> Decimal:
     """Return what will be paid back. A second official sees and confirms a surplus that arose while the entry waited."""
     if entitlement.annulled:
