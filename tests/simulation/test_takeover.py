@@ -23,7 +23,7 @@ from shared.case.eligibility import require_ground_not_excluded
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
 from shared.case.people import imported_household
-from shared.case.people.imported_household import HouseholdUnknown
+from shared.case.people.imported_household import HouseholdUnknown, find_outdated_income_step
 from shared.contracts.commission import ApplicationDecided
 from shared.web.available_commands.offer import CandidateCommand
 from tests.simulation.acts import PROVIDER, SOURCE_BY_KIND, build_edition
@@ -372,7 +372,7 @@ async def test_family_entered_after_the_income_holds_the_vote_and_gives_a_task(
     family = {"household": [{"number": make_valid_iin_or_bin("90010130001"), "name": "Text"}], "reason": "On file"}
     assert await has_task_after(f"{INTAKE}/applications/{case}/corrections", family)
     refusal = CandidateCommand("refuse-service", refuse_application, {})
-    assert warn_of_outdated_reports(await world.load(world.cases["A"]), refusal, "en").caution
+    assert find_outdated_income_step(await world.load(world.cases["A"]))
     for command in ("convene", "call-roll", "discuss", "propose-help"):
         move, offer = await Progress(player).find_next_step(world.cases["A"], (command,))
         assert await player.play(replace(move, enter=await player.find_accepted_input(move, offer) or {}), offer)
@@ -395,13 +395,13 @@ async def test_family_entered_after_the_income_holds_the_vote_and_gives_a_task(
     with monkeypatch.context() as uncorrectable:
         uncorrectable.setattr(imported_household, "does_outcome_affect_later_steps", lambda *_: True)
         warned = warn_of_outdated_reports(await world.load(world.cases["A"]), refusal, "en")
-        assert (warned.caution, list(warned.summary_values)) == (None, ["other_family"])
+        assert list(warned.summary_values) == ["other_family"]
     corrected = {"incomes": {"0": "200000", "1": "0"}, "findings": "Payslips", "reason": "The family"}
     assert not await has_task_after(f"{path}/corrections", corrected)
     assert "The family changed" not in (await office.open_page("chair", sitting_page)).text
     await office.command("chair", vote["href"], {"choice": "for"})
     warned = warn_of_outdated_reports(await world.load(world.cases["A"]), refusal, "en")
-    assert (warned.caution, len(warned.summary_values["corrected_later"])) == (None, 1)
+    assert len(warned.summary_values["corrected_later"]) == 1
     assert "other_family" not in warned.summary_values
     await player.play(Move("wait", enter={"days": 1}))
     monkeypatch.setattr(answer_corrections, "can_enter_imported_household", lambda _: True)  # as a form's rows can be

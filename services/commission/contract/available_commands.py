@@ -6,10 +6,8 @@ from typing import Any
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.contract import api, handlers
 from services.commission.contract.domain import GrantContract
-from services.commission.contract.refusals import SignatoryNotNamed
 from services.commission.contract.requisites import (
     ContractPartyDetails,
-    build_missing_party_details_error,
     is_company,
     is_missing_account_queued,
     lacks_signatory,
@@ -23,7 +21,6 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
-from shared.refusal import Refused
 from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
 from shared.web.available_commands.fields import PAPER_SIGNATURE_SCHEMA
@@ -82,12 +79,6 @@ def _describe_wait_for_confirmation(
     return {line: get_choice_titles(["once-confirmed"], language)["once-confirmed"]}
 
 
-async def _describe_blanks(work: UnitOfWork, case: Case, contract: GrantContract) -> Refused | None:
-    if contract.incomplete:
-        return await build_missing_party_details_error(work, case, contract.incomplete)
-    return SignatoryNotNamed() if lacks_signatory(case, contract.entered_requisites) else None
-
-
 async def offer_contract_commands(
     work: UnitOfWork, case: Case, contract: GrantContract, caller: Caller
 ) -> AsyncIterator[CandidateCommand]:
@@ -103,7 +94,6 @@ async def offer_contract_commands(
         contract.terms,
         ("contract", f"{COMMISSION_API_PREFIX}/contracts/{contract.terms.application}/paper"),
     )
-    blanks = None if contract.signatures else await _describe_blanks(work, case, contract)
     is_head = caller.has_role(Role.HEAD, provider=case.registered.provider)
     if is_head and not contract.signatures and contract.standard_terms != await find_terms_digest(work, case.edition):
         yield CandidateCommand("update-contract-terms", handlers.complete_contract, path_params, {"requisites": {}})
@@ -118,7 +108,6 @@ async def offer_contract_commands(
                 step_kind="sign-contract",
                 summary_values=terms.summary_for_signer,
                 documents_to_sign=[document],
-                caution=blanks,
             )
     if APPLICANT_PARTY_CODE not in contract.signatures:
         yield CandidateCommand(
@@ -128,7 +117,6 @@ async def offer_contract_commands(
             digest,
             schema=PAPER_SIGNATURE_SCHEMA,
             step_kind="sign-contract",
-            caution=blanks,
         )
     yield CandidateCommand("decline-contract", handlers.decline_contract, path_params, time_fields)
     yield CandidateCommand("close-case", handlers.close_case, path_params)

@@ -31,10 +31,16 @@ from services.commission.contract.commands import (
 )
 from services.commission.contract.documents import build_contract_document
 from services.commission.contract.domain import GrantContract, GrantContractTerms, contract_stream_id
-from services.commission.contract.refusals import CannotSignForAnotherParty, ContractContested, NotAContractParty
+from services.commission.contract.refusals import (
+    CannotSignForAnotherParty,
+    ContractContested,
+    NotAContractParty,
+    SignatoryNotNamed,
+)
 from services.commission.contract.requisites import (
     ContractDetailsByParty,
     ContractPartyDetails,
+    lacks_signatory,
     merge_party_details,
     require_complete_party_details,
     require_may_enter_applicant_bank_account,
@@ -252,7 +258,7 @@ async def sign_contract(
         acting.set_actor_role(work, role, provider=provider)
         await require_grant_confirmed(work, case)
     represents = command.party == APPLICANT_PARTY_CODE and _is_acting_as_representative(work, acting, case)
-    await _require_complete_before_first_signature(work, case, contract)
+    await _require_complete_before_first_signature(work, case, contract, issuer)
     require_no_open_hearing_on_decision(case, case.get_current_step(SIGN_CONTRACT_STEP).code, work.now)
     contract.sign_contract_as_party(command.party, acting.account, command.digest, at, represents=represents)
     is_new = bool(contract.pending_events)
@@ -264,12 +270,17 @@ async def sign_contract(
 
 
 async def record_paper_signature(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: RecordPaperSignature, files: list[bytes]
+    work: UnitOfWork,
+    acting: ActorContext,
+    application: UUID,
+    command: RecordPaperSignature,
+    files: list[bytes],
+    issuer: DocumentIssuer,
 ) -> str:
     at = command.resolve_action_time(work)
     contract, case = await _load_contract_and_case(work, acting, application)
     _attribute_events_to_chancellery(work, acting, case)
-    await _require_complete_before_first_signature(work, case, contract)
+    await _require_complete_before_first_signature(work, case, contract, issuer)
     require_no_open_hearing_on_decision(case, case.get_current_step(SIGN_CONTRACT_STEP).code, work.now)
     files_by_digest = await check_and_hash_scans(files, "/scan")
     first, *more = files_by_digest
@@ -372,13 +383,18 @@ async def close_contract_if_decision_was_cancelled(work: UnitOfWork, case: Case)
         work.save_aggregate(contract)
 
 
-async def _require_complete_before_first_signature(work: UnitOfWork, case: Case, contract: GrantContract) -> None:
-    """Raise ContractHasBlanks if a party's details are missing.
+async def _require_complete_before_first_signature(
+    work: UnitOfWork, case: Case, contract: GrantContract, issuer: DocumentIssuer
+) -> None:
+    """Raise SignatoryNotNamed, or ContractHasBlanks if a party's details are missing.
 
     A contract that already has a signature is not checked, because its text can no longer change.
     """
-    if not (contract.signatures or contract.end_state):
-        await require_complete_party_details(work, case, contract.incomplete)
+    if contract.signatures or contract.end_state:
+        return
+    if lacks_signatory(case, contract.entered_requisites) and not issuer.specimens:
+        raise SignatoryNotNamed
+    await require_complete_party_details(work, case, contract.incomplete)
 
 
 async def _load_contract_and_case(

@@ -28,7 +28,12 @@ from shared.texts.languages import Language
 from shared.web.available_commands.fields import group_field, text_field
 
 ContractDetailsByParty = Mapping[str, Mapping[str, str]]
-DEMO_PARTY_DETAILS = {"bin": "000000000000", "address": "Үлгі / Образец", "account": "KZ000000000000000000"}
+DEMO_PARTY_DETAILS = {
+    "bin": "000000000000",
+    "address": "Үлгі / Образец",
+    "signatory": "Үлгі / Образец",
+    "account": "KZ000000000000000000",
+}
 """Placeholder party details that a demo installation prints, so that its contracts can be signed without any setup."""
 
 
@@ -56,13 +61,10 @@ class ContractPartyDetails:
         return [name for name in names if getattr(details, name) is None]
 
     def list_parties_with_missing_details(self) -> tuple[str, ...]:
-        """A company's signatory does not count, because released programs do not send one."""
         if self.is_specimen:
             return ()
         return tuple(
-            p
-            for p in self.parties
-            if set(self.list_missing_details_of_party(p)) - {"signatory", *self.entered.get(p, {})}
+            p for p in self.parties if set(self.list_missing_details_of_party(p)) - set(self.entered.get(p, {}))
         )
 
     def build_party_details_not_in_settings(self) -> ContractDetailsByParty:

@@ -12,7 +12,7 @@ class HouseholdUnknown(Refused):
 
 
 class IncomeMissesMembers(Refused):
-    """The income was calculated before the family was entered. A vote waits for its correction."""
+    """The income was calculated before the family was entered. A vote or a decision waits for its correction."""
 
     is_temporary = True
 

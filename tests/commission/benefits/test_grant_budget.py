@@ -186,6 +186,16 @@ class TestRequisites:
         assert refused.json()["code"] == "account-needs-second-official"
         assert self.IBAN in str(others)
 
+    async def test_company_must_name_its_signatory(self, region: Region, monkeypatch: pytest.MonkeyPatch) -> None:
+        monkeypatch.setattr("services.commission.contract.requisites.is_company", lambda _: True)
+        office, application = region.office, await region.grant()
+        path, digest = f"/contracts/{application}", await office.complete_contract(application)
+        refusal = await office.post_refused(HEAD, f"{path}/signatures", party="provider", digest=digest)
+        assert refusal == "signatory-not-named"
+        await office.put(application, f"{path}/requisites", requisites={"applicant": {"signatory": "директор"}})
+        digest = await office.get_contract_digest(application)
+        await office.post_ok(HEAD, f"{path}/signatures", party="provider", digest=digest)
+
     async def test_contract_with_blanks_cannot_be_signed(self, region: Region) -> None:
         office, application = region.office, await region.grant()
         signature = {"party": "provider", "digest": await office.get_contract_digest(application)}

@@ -102,3 +102,9 @@ async def test_sending_back_to_the_body_ends_the_hearing(shared_office):
     assert (await case.read_cabinet())["hearing"]["state"] == "lapsed"
     delivery = f"/applications/{case.id}/hearing/delivery"
     assert await office.post_refused(CLERK, delivery, told_at=office.clock.at) == "hearing-over"
+
+
+@pytest.mark.parametrize(("route", "body"), [("grant", {}), ("refusal", REFUSAL), ("announcements", REFUSAL)])
+async def test_nothing_is_decided_on_an_income_that_misses_members(case, monkeypatch, route, body):
+    monkeypatch.setattr("shared.case.people.imported_household.find_outdated_income_step", lambda _: True)
+    assert await case.office.post_refused(HEAD, f"{case.decision}/{route}", **body) == "income-misses-members"

@@ -61,7 +61,6 @@ class TestAccount:
         assert [line["format"] for line in entering["says"]] == ["pending"]
         assert entering["step"] is None
         assert "растауды күтіп тұр" in signing["blocked"]["title"]
-        assert signing["caution"] == signing["blocked"]
 
     async def test_corrected_account_is_paid(self, grant: Grant) -> None:
         await grant.give_account(OTHER_IBAN, is_correction=True)

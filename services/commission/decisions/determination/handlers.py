@@ -71,6 +71,7 @@ from shared.case.eligibility import accept_ground_or_departure, calculate_for_re
 from shared.case.loading import load_case
 from shared.case.money.carry_out import should_escalate_late_payment
 from shared.case.money.held_grant import can_be_refused, forbid_refusal_if_granted_before_complaint
+from shared.case.people.imported_household import require_income_of_whole_family
 from shared.case.people.officials import load_official_name
 from shared.case.takeover import was_step_passed_before_takeover
 from shared.contracts.calculation import Calculation
@@ -224,6 +225,7 @@ async def _begin_official_decision(
     )
     await acting.set_event_actor_for_procedure_step(work, case, step, at)
     await require_not_barred_from_deciding_case(work, case, acting.account)
+    require_income_of_whole_family(case)
     if mistaken:
         case.require_step_time_not_too_early(mistaken.happened_at, at, case.get_step_action(step.code))
         await withdraw_departure(work, acting, case)

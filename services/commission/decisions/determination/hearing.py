@@ -12,6 +12,7 @@ from services.commission.decisions.determination.departure import require_head_i
 from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
 from services.commission.duties import require_not_barred_from_deciding_case
 from shared.case.loading import load_case
+from shared.case.people.imported_household import require_income_of_whole_family
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -40,4 +41,5 @@ async def announce_refusal(
         case.require_open_step(step.code, acting.caller, work.now, work.now)
     await acting.set_event_actor_for_procedure_step(work, case, step, work.now)
     await require_not_barred_from_deciding_case(work, case, acting.account)
+    require_income_of_whole_family(case)
     return await announce_refusal_in_step(work, case, step.code, command, issuer, command.departure)

@@ -4,7 +4,6 @@ from dataclasses import replace
 
 from services.commission.decisions.determination import api, hearing
 from shared.case.case import Case
-from shared.case.people.imported_household import IncomeMissesMembers, find_outdated_income_step
 from shared.case.reports import collect_reports, does_income_count_other_family
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
@@ -15,8 +14,6 @@ DECIDING_ENDPOINTS = (api.grant_application, api.refuse_application, hearing.ann
 def warn_of_outdated_reports(case: Case, offer: CandidateCommand, language: Language) -> CandidateCommand:
     if offer.endpoint not in DECIDING_ENDPOINTS:
         return offer
-    if find_outdated_income_step(case):
-        return replace(offer, caution=IncomeMissesMembers())
     warnings = {
         "corrected_later": _list_reports_corrected_after_discussion(case, language),
         "other_family": _list_incomes_of_other_family(case, language),
