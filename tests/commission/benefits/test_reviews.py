@@ -177,6 +177,18 @@ async def test_stopped_months_need_no_review_until_they_are_resumed(district: Di
     assert await list_causes(district) == ["member-reported"]
 
 
+async def test_resumed_months_reopen_a_review_that_was_closed_without_them(district: District) -> None:
+    """The spouse dies in April, and June is stopped. Without the spouse, June gets 20,000."""
+    family = await grant_family(district)
+    await district.record_circumstance(SPOUSE, "2016-04-15")
+    await district.record_circumstance(0, "2016-05-15")
+    assert await keep(district, family) is None
+    assert await list_causes(district) == []
+    await district.lift_circumstance(0, "mistaken")
+    assert await list_causes(district) == ["member-reported"]
+    assert await follow_review(district, family) == [60, 60, 20]
+
+
 async def test_keeping_a_benefit_closes_only_the_causes_that_were_seen(district: District) -> None:
     family = await grant_family(district)
     assert await keep(district, family) == "nothing-to-review"

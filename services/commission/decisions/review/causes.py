@@ -35,7 +35,7 @@ class Cause:
     - `text`: the code of its text, if that differs from `kind`.
     - `lacks_removal`: the official must remove the covered members. `edits` keep them, because a later month would fall.
     - `split_at`: the month that must start a new period first, because another grant covers the added member in it.
-    - `stopped_months`: the months that it would concern too, if they were not stopped.
+    - `has_stopped_months`: it would concern further months, if they were not stopped.
     """
 
     kind: CauseKind
@@ -46,19 +46,21 @@ class Cause:
     text: str | None = None
     lacks_removal: bool = False
     split_at: date | None = None
-    stopped_months: tuple[date, ...] = ()
+    has_stopped_months: bool = False
 
     @property
     def key(self) -> str:
         return f"{self.kind} {self.origin}"
 
     def get_key_of_month(self, month: date) -> str:
-        """Another period's figure can be corrected to the same values, so a corrected figure is closed month by month."""
-        return f"{self.key} {month}" if self.kind == "figure-corrected" else self.key
+        return f"{self.key} {month}"
 
     @property
     def keys_to_close(self) -> list[str]:
-        return sorted({self.get_key_of_month(month) for month in (*self.edits, *self.stopped_months)})
+        """Close only the shown months if others are stopped, or if another period's figure may get the same correction."""
+        if self.has_stopped_months or self.kind == "figure-corrected":
+            return [self.get_key_of_month(month) for month in sorted(self.edits)]
+        return [self.key]
 
     @property
     def since(self) -> date:

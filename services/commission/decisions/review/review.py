@@ -98,8 +98,8 @@ class Review:
     def add_causes(self, causes: Iterable[Cause]) -> None:
         for cause in causes:
             if edits := self.select_open_edits(cause):
-                stopped = tuple(month for month in self.list_open_months(cause) if month not in edits)
-                self.causes.append(replace(cause, edits=edits, stopped_months=stopped))
+                has_stopped_months = any(month not in edits for month in self.list_open_months(cause))
+                self.causes.append(replace(cause, edits=edits, has_stopped_months=has_stopped_months))
                 self.facts |= {month: apply_edits(self.facts[month], one) for month, one in edits.items() if one}
 
 
