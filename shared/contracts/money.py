@@ -24,6 +24,7 @@ class Standing(Contract):
     `overpaid` leaves that excess out. Where it is null, the overpayment is the sum of its parts.
 
     `given_back` is the part of `repaid` that was returned voluntarily, if any.
+    `other_grounds` are those of further stops that lie behind the one in force, if any.
     `is_revoked` is true while one of the stops carries out the head's revocation of the grant.
 
     `kept` lists the months that are stopped or no longer granted, but whose money was not all given back. Earlier
@@ -42,6 +43,7 @@ class Standing(Contract):
     written_off: str = "0.00"
     overpaid: str | None = None
     given_back: str | None = Field(default=None, exclude_if=lambda value: value is None)
+    other_grounds: tuple[str, ...] = Field(default=(), exclude_if=lambda value: not value)
 
 
 class BenefitEvent(CaseFact, SensitiveModel):
@@ -140,6 +142,7 @@ class ShareChanged(PublicFact, SensitiveModel):
     held: bool = False
     reports_return: bool = False
     returned_sum: str | None = Field(default=None, exclude_if=lambda value: value is None)
+    other_grounds: tuple[str, ...] = Field(default=(), exclude_if=lambda value: not value)
     spared: Annotated[str | None, Sensitive(None)] = None
     movement: Annotated[MoneyMovement | None, Sensitive(None)] = None
 

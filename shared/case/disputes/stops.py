@@ -6,7 +6,7 @@ from uuid import UUID, uuid5
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.contracts.commission import GrantStopped
-from shared.contracts.money import GrantResumed
+from shared.contracts.money import BenefitEvent, GrantResumed
 
 STOP_ID_NAMESPACE = UUID("6f0d3c0e-52b1-4f5e-9a55-0c1f7f6a2d84")
 
@@ -28,8 +28,20 @@ def find_active_decision_to_stop_benefit(case: Case) -> CaseEvent | None:
 
 
 def find_stop_for_death(case: Case) -> CaseEvent | None:
-    """Regulations mark a death as a permanent ground to stop a benefit."""
+    """Return the event that told of the recipient's death, whichever stop is in force.
+
+    Regulations mark a death as a permanent ground to stop a benefit.
+    """
     gives = case.procedure.gives
     grounds = {ground.code for ground in gives.stops if ground.for_good} if gives else set()
     stop = find_active_decision_to_stop_benefit(case)
-    return stop if stop and isinstance(stop.body, GrantStopped) and stop.body.ground in grounds else None
+    if not (stop and isinstance(stop.body, GrantStopped)):
+        return None
+    if stop.body.ground in grounds:
+        return stop
+    first_report = None
+    for event in sorted(case.events.values(), key=lambda event: event.version):
+        if isinstance(event.body, BenefitEvent) and (standing := event.body.standing):
+            is_dead = grounds.intersection((standing.ground, *standing.other_grounds))
+            first_report = (first_report or event) if is_dead else None
+    return first_report

@@ -233,6 +233,7 @@ class EntitlementBalance:
             written_off=f"{total(balance.written_off):.2f}",
             overpaid=f"{balance.overpaid:.2f}",
             ground=ground,
+            other_grounds=tuple(sorted({stop.ground for stop in self.stops if stop.ground != ground})),
             since=self.benefit_stopped_since,
             is_revoked=self.revocation_stop is not None,
             kept=self.kept_months,
