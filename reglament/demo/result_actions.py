@@ -75,7 +75,7 @@ class ResultActions:
         if case.procedure.people:
             path = f"/api/commission/v1/lists/{case.application}/payment"
             return await case.send_confirmed_command(
-                case.find_username_for_step_kind("pay"), path, {"unbanked": "cash"}
+                case.find_username_for_step_kind("pay"), path, {"unbanked": "stay-due"}
             )
         await case.wait_until_service_has_events("commission", case.after)
         path = f"/api/commission/v1/entitlements/{case.application}/payments"
