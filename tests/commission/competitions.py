@@ -192,9 +192,8 @@ class Competition:
         return sitting
 
     async def approve_protocol(self, sitting: str) -> None:
-        await self.office.waive_hearings(
-            *(UUID(row["application"]) for row in (await self.get_ranking(sitting))["rows"])
-        )
+        items = (await self.office.get_json(FARIDA, f"/sittings/{sitting}"))["items"]
+        await self.office.waive_hearings(*(UUID(item["application"]) for item in items))
         digest = await self.office.draft_protocol(sitting)
         for member in JURY[1:]:
             await self.office.post_ok(member, f"/sittings/{sitting}/protocol/signatures", digest=digest)

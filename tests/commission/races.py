@@ -18,7 +18,7 @@ async def run_with_concurrent_commit(slow: Awaitable[Any], quick: Callable[[], A
     with pytest.MonkeyPatch.context() as patch:
 
         async def commit_after_quick(work: UnitOfWork, *answer: Any) -> None:
-            if any(row.type == "confirmation.requested" for row in work.pending_rows):
+            if all(row.type.startswith("confirmation") for row in work.pending_rows):
                 return await commit(work, *answer)
             patch.undo()
             quick_results.append(await asyncio.ensure_future(quick()))

@@ -23,7 +23,7 @@ async def case(shared_office):
 
 
 async def awaits_resumption(case):
-    [complaint] = build_complaints_response(await case.office.load_case(case.id), "en").items
+    [complaint] = build_complaints_response(await case.office.load_case(case.id), (), "en").items
     return complaint.awaits_resumption
 
 

@@ -140,7 +140,7 @@ async def test_list_without_accounts_gets_its_difference_in_cash(district: Distr
     district.unbanked = {0}
     await enter_mci(district, "2121.00")
     listed = await district.create_approved_list([0])
-    await district.pay_approved_list(listed)
+    await district.pay_approved_list(listed, unbanked="cash")
     await recalculate(district, listed, "2211.00")
     share = await load_share(district, listed, 0)
     assert (share.held, share.payment.cash, share.standing.sums) == (False, True, ("450.00",))

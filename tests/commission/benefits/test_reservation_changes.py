@@ -26,12 +26,16 @@ def reserve_in_empty_budget(entitlement, year, *, awaits_amount):
     return budget
 
 
-def test_calculated_payment_overdraws_a_coming_year_that_awaits_its_amount() -> None:
-    assert reserve_in_empty_budget(grant([10]), 2027, awaits_amount=True).overdraft == 10
+@pytest.mark.parametrize("is_calculated", [False, True])
+def test_payment_overdraws_a_coming_year_that_awaits_its_amount(is_calculated) -> None:
+    assert (
+        reserve_in_empty_budget(grant([10]) if is_calculated else grant_monthly(10), 2027, awaits_amount=True).overdraft
+        == 10
+    )
 
 
 @pytest.mark.parametrize(
-    ("is_calculated", "year", "awaits_amount"), [(False, 2027, True), (True, 2026, True), (True, 2027, False)]
+    ("is_calculated", "year", "awaits_amount"), [(False, 2027, False), (True, 2026, True), (True, 2027, False)]
 )
 def test_any_other_payment_needs_money(is_calculated, year, awaits_amount) -> None:
     with pytest.raises(InsufficientBudget):

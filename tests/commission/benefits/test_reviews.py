@@ -181,7 +181,8 @@ async def test_resumed_months_reopen_a_review_that_was_closed_without_them(distr
     """The spouse dies in April, and June is stopped. Without the spouse, June gets 20,000."""
     family = await grant_family(district)
     await district.record_circumstance(SPOUSE, "2016-04-15")
-    await district.record_circumstance(0, "2016-05-15")
+    district.set_date(6, 20)
+    await district.record_circumstance(0, "2016-06-15")
     assert await keep(district, family) is None
     assert await list_causes(district) == []
     await district.lift_circumstance(0, "mistaken")

@@ -117,8 +117,8 @@ async def test_earlier_death_is_in_force_if_no_stopped_month_was_sent(district: 
 async def test_death_is_known_behind_an_earlier_stop(district: District) -> None:
     application = await grant_family(district, 0, what="monthly")
     district.office.clock.at = AT
-    assert await post(district, application, "stop", ground="moved-away", since="2016-05-10") is None
-    await district.record_circumstance(0, "2016-08-03")
+    assert await post(district, application, "stop", ground="moved-away", since="2016-04-12") is None
+    await district.record_circumstance(0, "2016-05-03")
     assert find_stop_for_death(await load_current_case(district, application))
     assert await district.lift_circumstance(0, "mistaken") is None
     assert find_stop_for_death(await load_current_case(district, application)) is None

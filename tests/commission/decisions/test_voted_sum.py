@@ -123,7 +123,7 @@ async def test_last_years_months_do_not_use_up_the_new_year(region: Region) -> N
     """Twelve months of 4 MCI in 2020 are 127,248 tenge."""
     office, first = region.office, await vote_for_benefit(region)
     office.clock.at = local_time("2020-01-06 10:00")
-    await office.post_ok(HEAD, f"/determinations/{first}/grant", total="21208")
+    await office.post_ok(HEAD, f"/determinations/{first}/grant", total="21208", difference_confirmed=True)
     second = await vote_for_benefit(region, "2020-01-08", "2020-01-15")
     await office.post_ok(HEAD, f"/determinations/{second}/grant")
     assert await get_voted_sum(office, second) == "127248.00"
@@ -133,7 +133,7 @@ async def test_successor_keeps_the_year_of_a_grant_decided_after_new_year(region
     """The grant for 2020 neither bars the successor, nor is it barred."""
     office, first = region.office, await vote_for_benefit(region)
     office.clock.at = local_time("2020-01-06 10:00")
-    await office.post_ok(HEAD, f"/determinations/{first}/grant", total="21208")
+    await office.post_ok(HEAD, f"/determinations/{first}/grant", total="21208", difference_confirmed=True)
     successor, case = uuid4(), await office.load_case(first)
     changes = {
         "applicant": build_registration(successor, "portal").applicant.model_copy(update={"mark": region.code}),

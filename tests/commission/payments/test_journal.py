@@ -120,7 +120,7 @@ async def create_debt(district: District, **repayment: Any) -> UUID:
     await district.issue_pay_list()
     district.set_date(7, 5)
     await send(district, grant, "stop", ground="moved-away", since="2016-05-10")
-    await send(district, grant, "returns", **repayment)
+    await send(district, grant, "returns", **{"reference": "PP-1"} | repayment)
     return grant
 
 

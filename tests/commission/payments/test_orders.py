@@ -88,6 +88,10 @@ async def test_report_that_races_with_an_executors_return_makes_the_sum_due_once
     send_back = partial(district.office.post, EXECUTOR, path, month="2016-04-01", reason="Жабық")
     first, second = (report, send_back) if is_report_first else (send_back, report)
     await run_with_concurrent_commit(second(), first)
+    if is_report_first and outcome == "paid":  # The return can then no longer be confirmed.
+        assert await list_cabinet_payments(district, grant) == [(False, "2016-04-20")]
+        assert await district.issue_pay_list() == []
+        return
     assert await list_cabinet_payments(district, grant) == [(False, None), (True, None)]
     # If `paid` came second, it contradicts the return.
     await district.office.post(EXECUTOR, f"/entitlements/{grant}/sent-back/confirmation", payment=1, reference="7")
@@ -163,7 +167,7 @@ async def test_lines_of_a_list_are_those_of_its_table_for_the_bank(district: Dis
     assert (await treasury.send("GET", order)).status_code == 404
     district.set_date(5, 10)
     await district.record_circumstance(4, "2016-05-02")
-    await district.pay_approved_list(listed)
+    await district.pay_approved_list(listed, unbanked="stay-due")
     lines = [(line["line"], line["number"], line["sum"]) for line in await treasury.read(order, limit=3)]
     assert lines == [(line, IINS[person], "10605.00") for line, person in enumerate((0, 2, 5, 6), 1)]
     assert await treasury.report(order, (1, "paid"), (3, "returned"), (4, "paid")) == []
