@@ -19,6 +19,7 @@ from services.commission.main import app, build
 from shared.kernel.runtime import failpoints
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.kernel.store.event_store import EventStore
+from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.district import IINS, District
 from tests.commission.office import EXECUTOR, HEAD, SECRET, TOKEN_SIGNING_KEY, CommissionDriver
 from tests.commission.successors import create_successor
@@ -125,6 +126,14 @@ async def test_crash_pays_a_successor_once(postgres: EmbeddedPostgres, monkeypat
         assert crashing_office.crash_count
 
 
+async def pay_with_crashes(crashing_office: CrashingOffice, district: District, path: str) -> None:
+    await hold_requests(district)
+    await crashing_office.send_with_crashes(EXECUTOR, path)
+    [request] = await get_waiting_paths(district)
+    await crashing_office.send_with_crashes(HEAD, f"{request}/approval")
+    await hold_requests(district, on=False)
+
+
 async def play_successor(crashing_office: CrashingOffice, district: District) -> None:
     """Replace 5,000 that were paid with 9 × 1,000, in a budget of 9,000. By October, another 2,000 are due."""
     await district.set_budget("9000.00")
@@ -133,7 +142,7 @@ async def play_successor(crashing_office: CrashingOffice, district: District) ->
     district.set_date(10, 20)
     successor = await create_successor(district, cancelled)
     await crashing_office.send_with_crashes(HEAD, f"/determinations/{successor}/grant", what="monthly")
-    await crashing_office.send_with_crashes(EXECUTOR, f"{district.payments_path}/pay-lists")
+    await pay_with_crashes(crashing_office, district, f"{district.payments_path}/pay-lists")
     assert await district.read_paid_sums(f"{district.payments_path}/pay-lists/2") == [(0, "2000.00")]
     assert (await district.issue_pay_list(), await district.get_reserved_and_owed()) == ([], ("9000.00", "0.00"))
 
@@ -150,8 +159,8 @@ async def play_one_month(crashing_office: CrashingOffice, district: District) ->
     await crashing_office.send_with_crashes(
         EXECUTOR, f"{district.payments_path}/circumstances", number=IINS[4], ground="death", since="2016-04-17"
     )
-    await crashing_office.send_with_crashes(EXECUTOR, f"/lists/{listed}/payment")
-    await crashing_office.send_with_crashes(EXECUTOR, f"{district.payments_path}/pay-lists")
+    await pay_with_crashes(crashing_office, district, f"/lists/{listed}/payment")
+    await pay_with_crashes(crashing_office, district, f"{district.payments_path}/pay-lists")
     assert await district.read_paid_sums(f"/lists/{listed}/pay-list.xlsx") == [
         (who, "10605.00") for who in (0, 1, 3, 5)
     ]

@@ -8,7 +8,7 @@ from tests.simulation.model.law import add_months
 from tests.simulation.moves import Move
 from tests.simulation.office import Json
 from tests.simulation.player import needs_confirmation
-from tests.simulation.progress import OFFICIALS, Progress
+from tests.simulation.progress import Progress
 
 MONTHS = 4
 REPORTS = ("paid", "paid", "paid", "paid", "returned", None)
@@ -28,7 +28,7 @@ class PayRunStory:
         player = self.progress.player
         for _ in range(MONTHS):
             count = len(player.bank.transfers)
-            yield Move("draw-pay-list", at="payments", by=OFFICIALS[self.random.random() < COLLEAGUE_CHANCE])
+            yield Move("draw-pay-list", at="payments", hold=self.random.random() < COLLEAGUE_CHANCE)
             if needs_confirmation(player.sent[-1].offer) and (step := await self.progress.find_confirmation()):
                 yield step[0]
             if len(player.bank.transfers) > count and (outcome := self.random.choice(REPORTS)):

@@ -61,7 +61,7 @@ async def go_on(history: History, text: str) -> None:
 
 
 def charge_the_year_of_the_grant(earlier_release: pytest.MonkeyPatch) -> None:
-    earlier_release.setattr("services.commission.benefits.entitlement.handlers.list_later_budget_years", lambda *_: [])
+    earlier_release.setattr("services.commission.benefits.entitlement.handlers.reaches_later_budget", lambda *_: False)
 
 
 async def read_years(office: Office, figure: str) -> list[float]:

@@ -21,6 +21,7 @@ pytestmark = pytest.mark.server
 
 MONTHS = load_history("benefit-is-paid-month-after-month")
 SECOND_REPORT = MONTHS.index(Move("bank", nth=1, enter={"outcome": "paid"}))
+COLLEAGUES_CONFIRMATION = Move("confirm-request", "colleague", "request 1")
 NEXT_MONTH = parse_history("""
 - {do: wait, enter: {days: 33}}
 - {do: draw-pay-list, at: payments}
@@ -38,7 +39,10 @@ MOVES_BETWEEN_LISTS = {
 - {do: stop-payments, at: benefit A, enter: {ground: moved-away, since: day+0}}
 - {do: take-stop-back, at: benefit A, enter: {ground: moved-away}}""",
     "new account": "- {do: name-account, at: benefit A, enter: {iban: account-5}}",
-    "another executor": "- {do: wait, enter: {days: 30}}\n- {do: draw-pay-list, by: colleague, at: payments}",
+    "another executor": """
+- {do: wait, enter: {days: 30}}
+- {do: draw-pay-list, by: substitute, at: payments, hold: true}
+- {do: confirm-request, by: colleague, at: request 1}""",
     "corrected index": "- {do: mci, enter: {of: direct, tenge: '5000'}}",
     "complaint": """
 - {do: complain, by: applicant, at: intake A}
@@ -163,10 +167,10 @@ async def test_rows_stay_right_if_copies_come_late(office: Office) -> None:
 
 
 async def test_wrong_shortcut_is_found(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The product is made to overlook that another executor pays."""
+    """The product is made to overlook that another official confirms."""
     monkeypatch.setattr("shared.case.steady_payments._identify_author", lambda _: None)
     *moves, payment = MONTHS[:SECOND_REPORT]
-    history = await replay(office, [*moves, replace(payment, by="colleague")], "moves")
+    history = await replay(office, [*moves, replace(payment, hold=True), COLLEAGUES_CONFIRMATION], "moves")
     assert history.violation.invariant == "read-model-not-woken"
 
 

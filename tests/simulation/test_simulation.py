@@ -73,10 +73,10 @@ async def test_random_history_keeps_the_invariants(office: Office, seed: int) ->
 
 
 async def test_one_seed_gives_one_history(office: Office) -> None:
-    first = await play_seed(office, 45, commands=12)
+    first = await play_seed(office, 70, commands=12)
     events = list_events(office)
     assert any(move.lag for move in first.moves)
-    assert (await play_seed(office, 45, commands=12)).moves == first.moves
+    assert (await play_seed(office, 70, commands=12)).moves == first.moves
     assert list_events(office) == events
 
 

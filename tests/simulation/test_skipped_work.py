@@ -15,7 +15,8 @@ PAID_BENEFIT = """
 - {do: register, at: counter direct, enter: {applicant.number: person-1, project.title: A}, name: A}
 - {do: grant-service, at: commission A, enter: {what: four-months, count: null}}
 - {do: notify, at: notification A}
-- {do: draw-pay-list, at: payments}
+- {do: draw-pay-list, at: payments, hold: true}
+- {do: confirm-request, by: colleague, at: request 1}
 """
 IMPORTED_BENEFIT = """
 - do: take-over

@@ -25,6 +25,7 @@
 - {do: sign-contract, at: commission A}
 - {do: record-contract-payment, at: commission A}
 - {do: wait, enter: {days: 35}}
+- {do: cabinet, item: A}
 - {do: hand-in-report, by: applicant, at: intake A, enter: {answers.spent: '600000', scans: [uploaded-scan]}}
 - {do: return-report, at: intake A}
 - {do: enter-report, at: intake A, enter: {answers.spent: '450000'}}
