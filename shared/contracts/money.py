@@ -142,7 +142,6 @@ class ShareChanged(PublicFact, SensitiveModel):
     held: bool = False
     reports_return: bool = False
     returned_sum: str | None = Field(default=None, exclude_if=lambda value: value is None)
-    other_grounds: tuple[str, ...] = Field(default=(), exclude_if=lambda value: not value)
     spared: Annotated[str | None, Sensitive(None)] = None
     movement: Annotated[MoneyMovement | None, Sensitive(None)] = None
 
