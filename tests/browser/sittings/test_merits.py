@@ -1,8 +1,6 @@
 """A competition with an expertise: one project lacks co-financing, and the institute advises against the other."""
 
 import pytest
-from reglament.demo.policies import enable_policies_temporarily
-from shared.case.policies import Policy
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.people import EXPERT_USERNAMES

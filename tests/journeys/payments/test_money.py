@@ -33,8 +33,9 @@ async def read_state(installation: Installation, case: ExampleCaseDriver) -> Jso
 
 async def read_accounts(official: Client, path: str, iin: str) -> list[Any]:
     """Return the accounts that a table for the bank has for this person."""
-    rows = load_workbook(BytesIO((await official.file(path))[1])).worksheets[0].values
-    return [row[3] for row in rows if row[1] == iin]
+    bank, _, *cash = load_workbook(BytesIO((await official.file(path))[1])).worksheets
+    in_cash = ["In cash" for sheet in cash for row in sheet.values if row[1] == iin]
+    return [row[3] for row in bank.values if row[1] == iin] + in_cash
 
 
 async def draw_pay_list(installation: Installation, case: ExampleCaseDriver) -> list[Any]:
