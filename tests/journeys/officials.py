@@ -28,7 +28,8 @@ async def hire_official(
     installation: Installation, roles: Iterable[str], offices: Iterable[str | None], number: str = ""
 ) -> Person:
     """Give a person these roles at these offices, and log them in."""
-    number, grants = number or installation.new_iin(), [{"role": r, "provider": o} for o in offices for r in roles]
+    number = number or installation.new_iin()
+    grants = [{"role": r, "provider": None if r in ("auditor", "operator") else o} for o in offices for r in roles]
     request = {"number": number, "name": "Самат Оспанов", "grants": grants, "password": DEMO_PASSWORD}
     request |= {"same_person": True}
     account = (await installation.send_ok(installation.operator, f"{INTAKE}/accounts", request))["id"]

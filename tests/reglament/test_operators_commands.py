@@ -345,7 +345,11 @@ class TestBackupAndRestore:
     ) -> None:
         async with httpx.AsyncClient(base_url=demo.system.url) as http:
             operator = Client(http, InstallationHome.open(demo.system.home).issue_operator_token())
-            official = {"number": "900101800019", "name": "Ерлан Ахметов", "grants": [{"role": "auditor"}]}
+            official = {
+                "number": make_valid_iin_or_bin("81020330040"),
+                "name": "Ерлан Ахметов",
+                "grants": [{"role": "auditor"}],
+            }
             await operator.command("/api/intake/v1/accounts", official)
         assert demo.run("verify").returncode == 0  # It waits until the other services have the new events.
         dump = Path(demo.run("backup", str(tmp_path / "series"), "--keep", "1").stdout.splitlines()[0])

@@ -2,6 +2,7 @@
 
 import pytest
 
+from reglament.demo.login import log_in_with_certificate
 from services.notification.mail.notices import compose_email_to_applicant
 from services.notification.mail.result_rules import get_result_mail_state, list_case_events_of_type
 from shared.contracts.result_mail import ResultCopyOrdered
@@ -103,7 +104,8 @@ class TestOtherResults:
 
         assert await get_shown_address() == "aliya@example.kz"
         contact = {"email": "serik@post.example", "language": "kk"}
-        await installation.send_ok(filing.applicant, f"{INTAKE}/accounts/me/contact", contact)
+        applicant = await log_in_with_certificate(installation.http, filing.number)
+        await installation.send_ok(applicant, f"{INTAKE}/accounts/me/contact", contact)
         await installation.wait_until_consistent(filing.account)
         assert await get_shown_address() == "s•••@post.example"
 
