@@ -18,6 +18,7 @@ from tests.benchmarks.day_people import Browsers
 from tests.benchmarks.day_stack import RunningStack
 from tests.deploy.manual_commands import INSTALL
 from tests.docker.host import DockerHost
+from tests.support.login_attempts import log_in_first_time
 from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 
 [ACT] = list_office_codes(1)
@@ -83,5 +84,5 @@ async def list_granted_cases(host: DockerHost, casework: Casework) -> set[str]:
 async def read_first_operators_name(host: DockerHost) -> str:
     """The login needs the installation's secret, and the name needs the vault."""
     async with _connect(host) as browsers:
-        login = Client(browsers.stack.operator.http).log_in(FIRST_OPERATOR["number"], FIRST_OPERATOR["password"])
+        login = log_in_first_time(browsers.stack.operator.http, FIRST_OPERATOR["number"], FIRST_OPERATOR["password"])
         return str((await (await login).get(f"{INTAKE_PATH}/accounts/me"))["name"])
