@@ -297,7 +297,7 @@ async def test_voluntary_return_waits_until_a_successors_decision_is_final(offic
     assert not await grant.attempt("record-voluntary-return", "benefit A2", sum="100")
     path = f"{COMMISSION}/entitlements/{grant.player.world.cases['A2'].id}/returns"
     official = grant.player.world.get_token("official", "benefit A2")
-    refused = await office.send(official, "POST", path, json={"sum": "100", "voluntary": True})
+    refused = await office.send(official, "POST", path, json={"sum": "100", "reference": "PP-1", "voluntary": True})
     assert refused.json()["code"] == "not-told-yet"
 
     await grant.do("notify", "notification A2")
