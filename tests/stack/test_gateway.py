@@ -218,32 +218,32 @@ class TestTruncatedResponse:
 
 class TestUpstreams:
     def test_upstreams_are_parsed_from_a_comma_separated_list(self) -> None:
-        upstreams = UpstreamUrls("http://a:1/, http://b:2")
-        assert sorted(upstreams.iter_urls_round_robin()) == ["http://a:1", "http://b:2"]
+        upstreams = UpstreamUrls("https://a:1/, https://b:2")
+        assert sorted(upstreams.iter_urls_round_robin()) == ["https://a:1", "https://b:2"]
 
     def test_upstreams_are_used_round_robin(self) -> None:
-        upstreams = UpstreamUrls("http://a:1,http://b:2")
-        assert [next(upstreams.iter_urls_round_robin()) for _ in range(4)] == ["http://a:1", "http://b:2"] * 2
+        upstreams = UpstreamUrls("https://a:1,https://b:2")
+        assert [next(upstreams.iter_urls_round_robin()) for _ in range(4)] == ["https://a:1", "https://b:2"] * 2
 
     def test_upstreams_are_reloaded_when_their_file_changes(self, tmp_path: Path) -> None:
         upstreams_file = tmp_path / "up streams"
         upstreams = UpstreamUrls(f"file:{upstreams_file}")
         assert list(upstreams.iter_urls_round_robin()) == []
-        upstreams_file.write_text("http://a:1\nhttp://b:2\n")
-        assert sorted(upstreams.iter_urls_round_robin()) == ["http://a:1", "http://b:2"]
-        upstreams_file.write_text("http://c:3\n")
+        upstreams_file.write_text("https://a:1\nhttps://b:2\n")
+        assert sorted(upstreams.iter_urls_round_robin()) == ["https://a:1", "https://b:2"]
+        upstreams_file.write_text("https://c:3\n")
         os.utime(upstreams_file, ns=(1, 1))
-        assert list(upstreams.iter_urls_round_robin()) == ["http://c:3"]
+        assert list(upstreams.iter_urls_round_robin()) == ["https://c:3"]
 
     @pytest.mark.parametrize(
-        "content", [b"a:1", b"http://a:99999", "http://a:1/путь".encode(), "http://a:1".encode("utf-16")]
+        "content", [b"a:1", b"https://a:99999", "https://a:1/путь".encode(), "https://a:1".encode("utf-16")]
     )
     def test_unusable_file_of_upstreams_is_ignored_later_but_stops_a_start(self, tmp_path, monkeypatch, content):
-        (file := tmp_path / "upstreams").write_text("http://b:2/\r\n", "utf-8-sig")
+        (file := tmp_path / "upstreams").write_text("https://b:2/\r\n", "utf-8-sig")
         upstreams = UpstreamUrls(f"file:{file}")
         file.write_bytes(content)
         os.utime(file, ns=(1, 1))
-        assert list(upstreams.iter_urls_round_robin()) == ["http://b:2"]
+        assert list(upstreams.iter_urls_round_robin()) == ["https://b:2"]
         for path in (file, tmp_path):
             monkeypatch.setenv("UPSTREAM_INTAKE", f"file:{path}")
             with pytest.raises(ConfigurationError, match="UPSTREAM_INTAKE"):
