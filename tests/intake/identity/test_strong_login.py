@@ -61,7 +61,7 @@ class TestWhoIsCovered:
             ("chancellery", "akim/taukent"): "second-factor-not-set-up",
             ("member", None): "second-factor-not-set-up",
             ("auditor", None): "second-factor-not-set-up",
-            ("operator", PROVIDER): "second-factor-not-set-up",
+            ("operator", None): "second-factor-not-set-up",
             ("evaluator", None): "ok",
         }
         officials = {grant: await Official.create(counter, *grant) for grant in expected}
