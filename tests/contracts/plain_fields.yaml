@@ -50,6 +50,9 @@ The number of a complaint, and the digests of its scans: >
   ComplaintDecided.scans ComplaintDecision.scans ComplaintFiling.number ComplaintFiling.scans
   ComplaintRegistered.number ComplaintRegistered.scans ComplaintRequest.scans
 
+The error code of a received complaint that could not be registered: >
+  ReceivedComplaint.ComplaintSettled.refusal
+
 An error code of the mail server or the SMS gateway: >
   ConvocationNotDelivered.reason MessageDelivery.Failed.reason MessageDelivery.GivenUp.reason NewWorkNotDelivered.reason
   NoticeNotDelivered.reason SmsNotDelivered.reason

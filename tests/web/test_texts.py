@@ -74,7 +74,7 @@ REFUSALS_WITHOUT_FIELD = {
     "FreshLoginNeeded",  # one of its commands has no password to enter
     *("InvalidInput", "InvalidApplicationFormAnswers", "AnswersNotValid"),  # each of its errors names its own field
     *("AnswersTooLarge", "RowsAlreadyExamined", "CorrectionChangesSteps"),  # about all answers together
-    *("DateTooFarFromToday", "SumAboveCeiling"),  # the field is set where it is raised
+    *("DateTooFarFromToday", "SumAboveCeiling", "RoleCannotBeLimited"),  # the field is set where it is raised
     *("InvalidAccountActivationCode", "PasswordCodeNotAccepted"),  # does not reveal which of three fields is wrong
     *("IdempotencyKeyReused", "SubmissionChannelNotAllowed", "RegistrationFieldNotFound"),  # about the whole request
     *("ImportFileHasInvalidRows", "UnknownEvaluationSheetRow", "InvalidLegalActFiles"),  # about a file or a query
