@@ -107,6 +107,7 @@ nav:
       - operations/sms.md
       - operations/backup.md
       - operations/upgrade.md
+      - operations/upgrade-to-2.0.md
       - operations/upgrade-to-1.3.md
       - operations/upgrade-to-1.2.md
       - operations/upgrade-to-1.1.md
