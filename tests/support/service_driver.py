@@ -17,6 +17,7 @@ from shared.case.events import CaseEvent
 from shared.case.loading import build_case, load_regulation_editions_for_events
 from shared.contracts import intake
 from shared.contracts.common import CaseFact, PublicFact
+from shared.contracts.counter_scope import CounterScope
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
@@ -70,6 +71,7 @@ class ServiceDriver:
     client: httpx.AsyncClient
     versions: dict[tuple[str, str], int] = field(default_factory=dict)
     grants: dict[UUID, tuple[AccountRoleGrant, ...]] = field(default_factory=dict)
+    counter_scopes: dict[UUID, CounterScope] = field(default_factory=dict)
 
     @property
     def clock(self) -> FixedClock:
@@ -118,7 +120,10 @@ class ServiceDriver:
         role = self.roles.get(account, Role.APPLICANT)
         grant = AccountRoleGrant(role=role, provider=None if role in (Role.APPLICANT, Role.OPERATOR) else self.provider)
         grants, lifetime = self.grants.get(account, (grant,)), timedelta(minutes=10)
-        token = issue_token(self.signing_key, account=account, grants=grants, language="en", lifetime=lifetime)
+        scope = self.counter_scopes.get(account)
+        token = issue_token(
+            self.signing_key, account=account, grants=grants, language="en", lifetime=lifetime, counter_scope=scope
+        )
         return {"Authorization": f"Bearer {token}"}
 
     # -- events from other services

@@ -74,7 +74,7 @@ async def record_account_change(work: UnitOfWork, case: Case, change: PaymentDet
 
 
 def build_request_to_confirm_account(
-    work: UnitOfWork, case: Case, change: PaymentDetailsChange, request: UUID
+    work: UnitOfWork, case: Case, change: PaymentDetailsChange, request: UUID, *, may_be_from_clerk: bool = False
 ) -> ConfirmationRequest:
     """Build the request that a second official confirms. It replaces any other change of the application's account."""
     iban = get_personal_text_or_empty(change.payment.iban)
@@ -85,6 +85,7 @@ def build_request_to_confirm_account(
         target=build_account_target(case),
         application=case.application,
         is_correction=change.correction is not None,
+        may_be_from_clerk=may_be_from_clerk,
     )
     command = SetBankAccount(iban=iban) if iban else ChooseCashPayment()
     return build_confirmation_request(work, case, request, proposal, command, change.by)

@@ -71,9 +71,9 @@ async def offer_to_enter_missing_contract_details(
 def _describe_wait_for_confirmation(
     work: UnitOfWork, case: Case, caller: Caller, parties: Mapping[str, Any], language: Language
 ) -> dict[str, str]:
-    """Say that an account entered by an official will wait. The other parties' details take effect at once."""
+    """Say that an account will wait if an official enters it, or may have. The other parties' details take effect at once."""
     asked = parties.get(APPLICANT_PARTY_CODE, {}).get("properties", {})
-    if "account" not in asked or can_act_for_applicant(case, caller, work.now):
+    if "account" not in asked or (can_act_for_applicant(case, caller, work.now) and not caller.counter_scope):
         return {}
     line = "takes_effect" if len(parties) == 1 else "account_takes_effect"
     return {line: get_choice_titles(["once-confirmed"], language)["once-confirmed"]}

@@ -140,7 +140,7 @@ async def complete_contract(
 ) -> str:
     """Add or correct the parties' details (such as a bank account) in an unsigned contract, and draft the contract again.
 
-    The applicant's account waits for a second official unless the applicant entered it.
+    The applicant's account waits for a second official, unless the applicant entered it after a login that no clerk can make.
     """
     contract, case = await _load_contract_and_case(work, acting, application)
     _authorize_entering_party_details(work, acting, case, contract, set(command.requisites))
@@ -161,8 +161,10 @@ async def _change_account_or_queue_for_confirmation(
     if account == await load_latest_account(work, case):
         return
     change = PaymentDetailsChange(payment=account, by=acting.account, happened_at=work.now)
-    request = build_request_to_confirm_account(work, case, change, uuid4())
-    if work.actor.role != Role.APPLICANT:
+    is_applicant = work.actor.role == Role.APPLICANT
+    may_be_from_clerk = is_applicant and acting.caller.counter_scope is not None
+    request = build_request_to_confirm_account(work, case, change, uuid4(), may_be_from_clerk=may_be_from_clerk)
+    if may_be_from_clerk or not is_applicant:
         await queue_for_confirmation(work, request)
         return
     for other in await record_account_change(work, case, change):

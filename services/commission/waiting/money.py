@@ -61,7 +61,7 @@ async def _load_confirmations(
     ids = list(queue.waiting)[:MAX_LISTED_CONFIRMATION_REQUESTS]
     await work.prefetch_events((), map(ConfirmationRequest.create_id, ids))
     waiting = [await load_confirmation_request(work, id) for id in ids]
-    of_others = [request for request in waiting if request.requested_by != identity.caller.account]
+    of_others = [request for request in waiting if not request.may_have_been_sent_by(identity.caller)]
     applications = filter(None, (request.proposal.application for request in of_others))
     cases = await load_case_excerpts(work, applications, PARTY_EVENT_TYPES)
     own_cases = {id for id, case in cases.items() if await is_caller_party_to_case(work, identity, case)}

@@ -1,7 +1,7 @@
 """A contract's money has the same safeguards as a benefit's."""
 
 from datetime import UTC, datetime, timedelta
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import pytest
 
@@ -9,6 +9,8 @@ from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.payments import describe_grant_payment
 from shared.case.disputes.complaints import is_benefit_resumption_awaited, list_complaints
 from shared.case.money.payment_orders import find_contract_task
+from shared.contracts.counter_scope import CounterScope
+from shared.identity.roles import AccountRoleGrant
 from tests.commission.calculated import require_journal_to_agree
 from tests.commission.competitions import JURY
 from tests.commission.contracts import OTHER_IBAN, Grant, win_grant
@@ -51,6 +53,20 @@ class TestAccount:
         [finding] = (await office.get_json(HEAD, f"{grant.payments_path}/review"))["changed_accounts"]
         assert [(c["was"], c["now"], bool(c["confirmed_by"])) for c in finding["changes"]] == [(IBAN, OTHER_IBAN, True)]
         assert "account-changed" in await list_messages(grant)
+
+    async def test_account_from_a_counters_password_waits_for_somebody_who_is_no_clerk(self, grant: Grant) -> None:
+        office, provider = grant.office, grant.competition.provider
+        await grant.hold_requests()
+        office.counter_scopes[grant.application] = CounterScope(offices=(provider,), key=uuid4())
+        office.grants[CLERK] = tuple(AccountRoleGrant(role=r, provider=provider) for r in ("chancellery", "executor"))
+        requisites = {"applicant": {"account": OTHER_IBAN}}
+        (await office.put(grant.application, f"{grant.path}/requisites", requisites=requisites)).raise_for_status()
+
+        [request] = (await office.get_json(HEAD, f"{grant.payments_path}/confirmations"))["waiting"]
+        assert await office.post_refused(CLERK, f"/confirmations/{request['id']}/approval") == "second-official-needed"
+        assert (await grant.confirm())[-2:] == [IBAN, OTHER_IBAN]
+        await grant.sign()
+        assert await grant.read_order() == (OTHER_IBAN, True)
 
     async def test_clerk_is_told_that_the_missing_account_waits(self, office: CommissionDriver) -> None:
         grant = await win_grant(office, "paper", has_account=False)

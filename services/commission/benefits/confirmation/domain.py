@@ -12,6 +12,8 @@ from pydantic import BaseModel, ConfigDict
 from services.commission.benefits.confirmation.refusals import ConfirmationAlreadyClosed, SecondOfficialNeeded
 from shared.contracts.personal import Personal
 from shared.contracts.sensitive import DataOwner
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
 from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
 
 ConfirmationKind = Literal[
@@ -64,6 +66,7 @@ class Proposal(BaseModel):
     - `is_correction`: the account comes from a correction of the registration, so no entitlement may exist yet.
     - `confirmed_version`: the entitlement's version before the first raise that the request covers.
     - `list_recalculations`: how often a list had been recalculated when its payment was asked for.
+    - `may_be_from_clerk`: it was sent as the applicant, with a password that a clerk could have chosen.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -77,6 +80,7 @@ class Proposal(BaseModel):
     is_correction: bool = False
     confirmed_version: int = 0
     list_recalculations: int = 0
+    may_be_from_clerk: bool = False
 
 
 class ConfirmationRequest(Aggregate):
@@ -155,13 +159,17 @@ class ConfirmationRequest(Aggregate):
         if self.state != "waiting":
             raise ConfirmationAlreadyClosed
 
-    def require_may_confirm(self, official: UUID) -> None:
+    def may_have_been_sent_by(self, official: Caller) -> bool:
+        is_clerk = official.has_role(Role.CHANCELLERY, provider=self.proposal.provider)
+        return official.account == self.requested_by or (self.proposal.may_be_from_clerk and is_clerk)
+
+    def require_may_confirm(self, official: Caller) -> None:
         """Check that this official may confirm the queued command.
 
-        Raises ConfirmationAlreadyClosed, or SecondOfficialNeeded for its author.
+        Raises ConfirmationAlreadyClosed, or SecondOfficialNeeded for whoever may be its author.
         """
         self.require_awaiting_confirmation()
-        if official == self.requested_by:
+        if self.may_have_been_sent_by(official):
             raise SecondOfficialNeeded
 
     @event(RequestClosed)

@@ -34,13 +34,19 @@ def get_confirmable(request: ConfirmationRequest) -> Confirmable[Any]:
     return CONFIRMABLE_BY_KIND[request.proposal.kind]
 
 
+async def load_author_name(work: UnitOfWork, request: ConfirmationRequest, language: Language) -> str:
+    if request.proposal.may_be_from_clerk:
+        return get_display_name_for_code("confirmation-authors", "counter-password", language)
+    return await load_official_name(work, request.requested_by) or UNKNOWN_NAME_PLACEHOLDER
+
+
 async def describe_queued_command(
     work: UnitOfWork, request: ConfirmationRequest, language: Language
 ) -> QueuedCommandDetails:
     confirmable = get_confirmable(request)
     values: QueuedCommandDetails = {
         "change": get_display_name_for_code("confirmations", confirmable.kind, language),
-        "author": await load_official_name(work, request.requested_by),
+        "author": await load_author_name(work, request, language),
     }
     if request.proposal.application:
         values["case"] = (await load_case(work, request.application)).registered.number

@@ -8,8 +8,8 @@ from pydantic import AwareDatetime, BaseModel
 from services.commission.benefits.confirmation.domain import ConfirmationKind, ConfirmationRequest, ConfirmationState
 from services.commission.benefits.confirmation.schemas import ConfirmationLineResponse
 from services.commission.benefits.entitlement.payer import load_payer
-from services.commission.payments.payment.confirmables import describe_queued_command, get_confirmable
-from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_official_name
+from services.commission.payments.payment.confirmables import describe_queued_command, get_confirmable, load_author_name
+from shared.case.people.officials import load_official_name
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
@@ -73,7 +73,7 @@ async def build_confirmation_list_item(
         application=proposal.application,
         entitlement=proposal.entitlement,
         recipient=request.recipient.text if request.recipient else None,
-        author=await load_official_name(work, request.requested_by) or UNKNOWN_NAME_PLACEHOLDER,
+        author=await load_author_name(work, request, language),
         at=request.requested_at.astimezone(zone),
         closed_by=await load_official_name(work, request.closed_by),
         note=request.note.text if request.note else None,

@@ -50,7 +50,7 @@ async def confirm_request(
     the command itself.
     """
     request = await _load_queued_command_for_official(work, acting, confirmation_id)
-    request.require_may_confirm(acting.account)
+    request.require_may_confirm(acting.caller)
     confirmable = get_confirmable(request)
     if await confirmable.is_subject_gone(work, request):
         raise ConfirmationOutdated
