@@ -39,6 +39,7 @@ UNPLAYABLE_PROCEDURES = {
         *SITTING[:3], step("draw-protocol", "decide.granted"), *APPROVED[4:], "sign-contract",
         ends={"decide.refused": "refused", "sign-contract": "contract"},
     ),
+    "a refusal needs a hearing": build_chain(*SITTING[:3], ends={"decide.refused": "refused", "decide.granted": "decision"}),
     "only one step of kind sign-contract": contract(*APPROVED, "sign-contract", step("sign-contract", code="again")),
     "assign are open at the same time": build_chain(
         "report", step("inquire", "register"), step("assign", "inquire"), step("send", "assign", "report"), *DECIDED

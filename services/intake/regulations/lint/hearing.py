@@ -1,7 +1,7 @@
-"""A lint warning for regulations whose time limits leave the applicant too little time to object before a refusal.
+"""Lint checks that the applicant can object before a refusal.
 
-Such time limits do not contradict each other, and the regulation's author often cannot change them. So this warning
-never makes the lint fail.
+Time limits that leave too little time do not contradict each other, and the regulation's author often cannot change them.
+So they only get a warning.
 """
 
 from collections.abc import Iterator
@@ -14,20 +14,30 @@ from shared.calendar.term import Term
 from shared.case.disputes.hearing_periods import find_applicable_hearing_rule
 from shared.case.refusing_steps import list_steps_that_finalise_refusal
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
+from shared.procedure.act import LegalAct
 from shared.procedure.checks import RegulationFault
 from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, TimeLimitStartPoint
+from shared.procedure.general_law import HearingRule
 from shared.texts.sentences import translate_message
 
 
-def find_time_limits_too_short_for_hearing(text: ProcedureLintInput) -> Iterator[RegulationFault]:
-    """Yield a lint warning for each step where the applicant would have too little time to object before a refusal.
+def check_final_vote_waits_for_hearing(act: LegalAct, procedure: Procedure) -> list[RegulationFault]:
+    """A body's refusal is announced at its vote and becomes final with its protocol, so it needs that later step."""
+    kinds = {step.kind for _, step in procedure.steps.values()}
+    if kinds & {"draw-protocol", "determine"} or not _find_last_hearing_rule(act, procedure):
+        return []
+    message = "a refusal needs a hearing before it is final; let a step of kind draw-protocol follow {step}"
+    return [
+        RegulationFault(loc, translate_message(message, step=step.code))
+        for loc, _, step in procedure.steps_with_key_paths
+        if step.kind == "decide"
+    ]
 
-    The required time comes from the law as it was on the act's last day in force. So an act that was repealed before
-    the law began to require hearings gets no warning.
-    """
-    procedure, until = text.procedure, text.act.in_force.until
-    rule = find_applicable_hearing_rule(procedure, until - timedelta(days=1) if until else date.max)
-    if rule is None:
+
+def find_time_limits_too_short_for_hearing(text: ProcedureLintInput) -> Iterator[RegulationFault]:
+    """Yield a lint warning for each step where the applicant would have too little time to object before a refusal."""
+    procedure = text.procedure
+    if (rule := _find_last_hearing_rule(text.act, procedure)) is None:
         return
     for step in list_steps_that_finalise_refusal(procedure):
         action, left = text.get_action_for_step(step.code), _count_days_left_for_hearing(procedure, step)
@@ -40,6 +50,12 @@ def find_time_limits_too_short_for_hearing(text: ProcedureLintInput) -> Iterator
                 left=max(left, 0),
             )
             yield RegulationFault(("actions", procedure.actions.index(action)), message)
+
+
+def _find_last_hearing_rule(act: LegalAct, procedure: Procedure) -> HearingRule | None:
+    """Return the rule on the act's last day in force. An act that was repealed before hearings began has none."""
+    until = act.in_force.until
+    return find_applicable_hearing_rule(procedure, until - timedelta(days=1) if until else date.max)
 
 
 def _count_days_left_for_hearing(procedure: Procedure, step: ProcedureStep) -> int | None:

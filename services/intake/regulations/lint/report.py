@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any, Literal
 
 from services.intake.regulations.lint.finding import LintFinding, ProcedureLintInput
+from services.intake.regulations.lint.hearing import check_final_vote_waits_for_hearing
 from services.intake.regulations.lint.rules import PROCEDURE_LINT_RULES
 from services.intake.regulations.lint.totals import explain_incomparable_total_time_limit
 from shared.documents.samples import check_act_document_settings
@@ -98,4 +99,5 @@ def _find_lint_only_errors(folder: Path, editions: list[RegulationEdition]) -> I
         )
     for path, edition in zip(list_procedure_files(folder), editions, strict=True):
         path_faults = check_all_procedure_paths(edition.procedure) or check_cases_can_be_completed(edition.procedure)
+        path_faults = path_faults or check_final_vote_waits_for_hearing(edition.act, edition.procedure)
         yield from (add_line_number_to_fault(path, fault) for fault in (*check_demo_start_date(edition), *path_faults))
