@@ -37,12 +37,12 @@ def current_openapi() -> dict[str, Any]:
     return get_openapi_documents()
 
 
-@pytest.mark.parametrize("released", released_files("openapi/*.json"), ids=file_id)
-def test_released_schema_names_still_exist(released: Path, current_openapi: dict[str, Any]) -> None:
+def find_lost_schema_names(release: Path, was: dict[str, Any], now: dict[str, Any]) -> Iterator[str]:
     """Generated clients name their classes after the schemas."""
-    documents = json.loads(released.read_text()), current_openapi[released.stem]
-    before, current = (set(document["components"]["schemas"]) for document in documents)
-    assert before - current - LOST_BEFORE_PINNING.get(released.parents[1].name, set()) == set()
+    lost = was["components"]["schemas"].keys() - now["components"]["schemas"].keys()
+    yield from (
+        f"has no schema {name} any more" for name in sorted(lost - LOST_BEFORE_PINNING.get(release.name, set()))
+    )
 
 
 def operation_ids(document: dict[str, Any]) -> dict[str, str]:
@@ -55,9 +55,9 @@ def operation_ids(document: dict[str, Any]) -> dict[str, str]:
 
 @pytest.mark.parametrize("released", released_files("openapi/*.json"), ids=file_id)
 def test_released_operations_keep_their_ids(released: Path, current_openapi: dict[str, Any]) -> None:
-    """Generated clients name their methods after the operation ids."""
+    """Generated clients name their methods after the operation ids. A route that is gone is a breaking change below."""
     before, current = operation_ids(json.loads(released.read_text())), operation_ids(current_openapi[released.stem])
-    assert {operation: current.get(operation) for operation in before} == before
+    assert {operation: current.get(operation, was) for operation, was in before.items()} == before
 
 
 def test_no_schema_name_depends_on_a_module_path(current_openapi: dict[str, Any]) -> None:
@@ -86,7 +86,7 @@ def find_api_changes(release: Path) -> Iterator[str]:
     for path in sorted(release.glob("openapi/*.json")):
         was, now = json.loads(path.read_text()), get_openapi_documents()[path.stem]
         found = compare_openapi(was, now, may_open_lists=release.name in RELEASES_WITHOUT_OPEN_LISTS)
-        yield from (f"{path.stem} {change}" for change in found)
+        yield from (f"{path.stem} {change}" for change in (*found, *find_lost_schema_names(release, was, now)))
 
 
 @cache
@@ -150,25 +150,38 @@ def test_descriptions_have_no_breaking_changes(release: Path, asyncapi_documents
 
 
 def test_recorded_responses_fit_the_current_descriptions(release: Path) -> None:
-    """The release returned these responses, so the descriptions must allow them. Later fields may be missing."""
+    """The release returned these responses, so the descriptions must allow them. Later fields may be missing.
+
+    A route that is gone is a breaking change above.
+    """
     violations = []
     marks = optional_list(release / "line_marks.json")
     for line in gzip.decompress((release / "answers.jsonl.gz").read_bytes()).splitlines():
         _, url, _, status, media_type, content = json.loads(line)
         path = url.partition("?")[0]
-        if api := find_api(path):
+        if not (api := find_api(path)):
+            continue
+        description = load_description_without_later_fields(api, release)
+        if description.has_operation("GET", path) or not load_released_description(api, release).has_operation(
+            "GET", path
+        ):
             content = remove_absent_marks(path, content, marks)
             # A time that depends on the running clock is recorded as "(any)".
             body = json.dumps(content).replace('"(any)"', '"2026-05-20T00:00:00Z"')
             response = ReceivedResponse("GET", path, status, media_type, body)
-            violations += load_description_without_later_fields(api, release).find_violations(response)
+            violations += description.find_violations(response)
     assert violations == []
+
+
+@cache
+def load_released_description(api: str, release: Path) -> ApiDescription:
+    return ApiDescription(json.loads((release / "openapi" / f"{api}.json").read_text()))
 
 
 @cache
 def load_description_without_later_fields(api: str, release: Path) -> ApiDescription:
     """Return the current description, in which a field is required only if the release required it too."""
-    was = json.loads((release / "openapi" / f"{api}.json").read_text())["components"]["schemas"]
+    was = load_released_description(api, release).document["components"]["schemas"]
     document = copy.deepcopy(get_openapi_documents()[api])
     for name, schema in document["components"]["schemas"].items():
         released = was.get(name) or was.get(name.removesuffix("-Output"), {})

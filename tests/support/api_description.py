@@ -77,6 +77,9 @@ class ApiDescription:
             for error in validator.iter_errors(json.loads(response.body))
         ]
 
+    def has_operation(self, method: str, path: str) -> bool:
+        return self._find_operation(method, path)[1] is not UNKNOWN_OPERATION_RESPONSES
+
     def has_websocket(self, path: str) -> bool:
         return "101" in self._find_operation("GET", path)[1]
 

@@ -32,7 +32,7 @@ class GrantApplication(BackdatableCommand):
     in_kind: PrintedText | None = None
     renews: str | None = Field(None, max_length=64)
     total: TengeAmount | None = None
-    difference_confirmed: bool = False
+    difference_confirmed: bool | None = None
     departure: PrintedText | None = None
     departure_sum: GrantSum | None = None
     replies: ObjectionAnswers = Field(default_factory=dict)

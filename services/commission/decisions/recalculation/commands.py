@@ -33,5 +33,5 @@ class RecalculateBenefit(Command):
     replies: ObjectionAnswers = Field(default_factory=dict)
     replace_stated: bool = False
     announce: bool = False
-    total_confirmed: bool = False
+    total_confirmed: bool | None = None
     signature: Signature | None = None

@@ -111,7 +111,7 @@ AddressText = Annotated[
     Field(min_length=1, max_length=300, pattern=STORABLE_TEXT_PATTERN, examples=["Шу ауылы, Абай көшесі, 14"]),
 ]
 NameConfirmation = Annotated[
-    bool,
+    bool | None,
     Field(description="A person has confirmed an IIN that is known under a wholly different name"),
 ]
 EffectiveTime = Annotated[
@@ -212,7 +212,7 @@ class RegisterApplication(Command):
     household: HouseholdInput = Field((), description="Household members, if the procedure needs them")
     payment: PaymentInput | None = Field(None, description="Without it, granted money stays due until it is entered")
     address: AddressText | None = Field(None, description="Where the applicant lives; a site commission goes there")
-    same_person: NameConfirmation = False
+    same_person: NameConfirmation = None
 
 
 class CorrectRegistration(Command):
@@ -262,7 +262,7 @@ class SetApplicantRepresentative(Command):
     """
 
     representative: RepresentativeInput | None = None
-    same_person: NameConfirmation = False
+    same_person: NameConfirmation = None
     documents: tuple[SubmittedDocumentInput, ...] = Field((), max_length=1)
 
 

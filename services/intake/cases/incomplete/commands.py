@@ -19,7 +19,7 @@ class TurnAwayPackage(Command):
     name: NameText
     missing: tuple[ProcedureDefinedCode, ...] = Field(min_length=1, max_length=100, examples=[["business-plan"]])
     note: Annotated[NonEmptyInputText, Field(max_length=2000), PRINTABLE_TEXT_VALIDATOR] | None = None
-    same_person: NameConfirmation = False
+    same_person: NameConfirmation = None
 
 
 class ListMissingDocuments(Command):

@@ -161,4 +161,6 @@ class SetStatutoryReferenceAmount(Command):
     tenge: Annotated[Decimal, Field(gt=0, max_digits=11, decimal_places=2, examples=["4325"]), PARSE_TENGE]
     since: PlausibleDate = Field(examples=["2026-01-01"])
     source: Annotated[NonEmptyInputText, Field(max_length=300)] = Field(examples=["Law on the republican budget"])
-    change_confirmed: bool = Field(False, description="A person has confirmed a large change from the previous value")
+    change_confirmed: bool | None = Field(
+        None, description="A person has confirmed a large change from the previous value"
+    )
