@@ -52,6 +52,15 @@ TOKEN_EXCHANGE = {
     "subject_token_type": "urn:ietf:params:oauth:token-type:id_token",
 }
 PASSWORD = "demonstration-only"
+FIELDS_REQUIRED_SINCE = {
+    "large-change-of-figure": {"change_confirmed": True},
+    "sum-differs-from-vote": {"difference_confirmed": True},
+    "unbanked-rule-required": {"unbanked": "cash"},
+    "invalid-input": {"reference": "PP-7"},
+}
+"""What the upgrade pages tell a program to add, by the error that its old request gets."""
+DOCUMENT_BY_CODE = re.compile(r"(?P<codes>.*/papers/codes)/(?P<code>[\w-]+)(?P<file>/file)?")
+"""The routes that had a document's code in their path. Those that replace them must give the same answers."""
 UPLOADED_FILE = re.compile(r"/documents/[0-9a-f]{64}$|/scan$|/scans/\w+$|/archive$")
 """Paths of uploaded files. Releases after d7efafa recorded their SHA-256 digests."""
 ORDER_SOURCE = re.compile(
@@ -99,6 +108,12 @@ class RestoredInstallation:
         response = await self.http.post("/api/agencies/v1/token", data=grant, auth=credentials)
         return Client(self.http, response.raise_for_status().json()["access_token"])
 
+    async def _read(self, path: str, headers: dict[str, str]) -> httpx.Response:
+        if not (document := DOCUMENT_BY_CODE.fullmatch(path)):
+            return await self.http.get(path, headers=headers)
+        route = f"{document['codes']}/{'downloads' if document['file'] else 'searches'}"
+        return await self.http.post(route, json={"code": document["code"]}, headers=headers)
+
     async def fetch(self, person_name: str | None, path: str, language: str, recorded: Any) -> list[Any]:
         """Return the status, media type and content of a GET, retrying until the read model has caught up."""
         headers = {"Accept-Language": language}
@@ -107,7 +122,7 @@ class RestoredInstallation:
         responses: list[httpx.Response] = []
 
         async def is_up_to_date() -> bool:
-            responses.append(await self.http.get(path, headers=headers))
+            responses.append(await self._read(path, headers))
             if isinstance(recorded, dict) and recorded.get("status") == responses[-1].status_code:
                 return True  # A recorded refusal may suggest a retry too.
             return not {"Retry-After", "Reglament-Behind"} & {name.title() for name in responses[-1].headers}
@@ -235,15 +250,28 @@ async def assert_unfinished_cases_continue(restored: RestoredInstallation) -> No
         if "at" in step:
             await restored.people["operator"].put("/api/demonstration/v1/clock", {"now": step["at"]})
         caller, body = await restored.client_for(step["who"]), step["said"]
-        if step["path"].endswith("/pay-lists"):  # A returned payment waits until the account is entered again.
-            with pytest.raises(Answered) as refusal:
-                await caller.command(step["path"], body)
-            refusals.append(f"{step['path']} answers {refusal.value.status} {refusal.value.problem['code']}")
-            await caller.command(f"{step['then'][1]}/account", {"iban": IBAN}, method="PUT")
         if step.get("signed"):
             body = await signing.add_signature(caller, restored.numbers[step["who"]], step["path"], body)
-        assert await caller.command(step["path"], body), step["path"]
+        try:
+            await caller.command(step["path"], body)
+        except Answered as refusal:
+            code = refusal.problem["code"]
+            refusals.append(f"{step['path']} answers {refusal.status} {code}")
+            if code == "nobody-can-be-paid":  # A returned payment waits until the account is entered again.
+                await caller.command(f"{step['then'][1]}/account", {"iban": IBAN}, method="PUT")
+                await confirm_payments(restored)
+            await caller.command(step["path"], body | FIELDS_REQUIRED_SINCE.get(code, {}))
+        if step["who"] == "executor":
+            await confirm_payments(restored)
     assert_only_corrections_differ(restored.release, "commands", refusals)
+
+
+async def confirm_payments(restored: RestoredInstallation) -> None:
+    head = await restored.client_for("head")
+    for payer in await head.get("/api/commission/v1/payments"):
+        for request in (await head.get(f"/api/commission/v1/payments/{payer['provider']}/confirmations"))["waiting"]:
+            done = await head.command(f"/api/commission/v1/confirmations/{request['id']}/approval", {"reference": "7"})
+            await head.get("/api/commission/v1/payments", after=done["after"])
 
 
 @EARLY_RELEASES
