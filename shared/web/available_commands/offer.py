@@ -42,7 +42,8 @@ class CandidateCommand:
     - `field_texts`: for a field's name, the name of the label to use instead of its usual one.
     - `title`: replaces the command's usual title, in the caller's language.
     - `shares_dry_run`: the dry run has the same result for all candidates of this name, so only the first is tried.
-    - `caution`: a reason for pages not to offer the command, although its route accepts it for existing clients.
+    - `caution`: a reason for pages not to offer a command that would be of no use yet, or no longer. Its route accepts it,
+      so whatever would do harm must be a refusal instead.
     - `version`: the version of the record that the form shows, if the route checks If-Match against it.
     - `followed_by`: the name of a command that this one opens, for the same role and with nothing to fill in.
     """
