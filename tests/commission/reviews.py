@@ -119,7 +119,13 @@ async def follow_review(district: District, family: UUID) -> list[float]:
     return await get_thousands(district, family)
 
 
+async def read_causes(district: District, case: UUID) -> dict[str, str]:
+    """Return the field by which a command confirms the review's present causes."""
+    return {"causes_digest": (await district.office.get_json(HEAD, f"/applications/{case}/benefit-review"))["digest"]}
+
+
 async def keep(district: District, family: UUID, **fields: Any) -> str | None:
+    fields = await read_causes(district, family) | fields
     path = f"/applications/{family}/benefit-review/closure"
     response = await district.office.post(HEAD, path, reasons="Checked at home", **fields)
     return None if response.is_success else str(response.json()["code"])

@@ -18,6 +18,7 @@ from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.district import District, wait_for_last_batch
 from tests.commission.lists import load_memorial_days_edition
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
+from tests.commission.reviews import read_causes
 from tests.commission.successors import load_current_case
 
 
@@ -47,6 +48,7 @@ async def enter_mci(district: District, tenge: str) -> None:
 
 async def recalculate(district: District, listed: UUID, mci: str, by: UUID = HEAD, **fields: str) -> str | None:
     await enter_mci(district, mci)
+    fields = await read_causes(district, listed) | fields
     response = await district.office.post(by, f"/applications/{listed}/benefit-review/list-recalculation", **fields)
     for _ in range(3):  # Each batch triggers the next.
         await district.office.wait_until_processed()

@@ -365,8 +365,9 @@ async def test_refusal_is_reviewed_while_a_corrected_figure_would_grant(district
     kept, cancelled, _ = families
     assert "keep-refusal" in [one["name"] for one in await office.get_json(HEAD, f"/applications/{kept}/commands")]
     closure = f"/applications/{kept}/benefit-review/closure"
-    assert (await office.post(EXECUTOR, closure, reasons="-")).status_code == 403
-    await office.post_ok(HEAD, closure, reasons="-")
+    assert (await office.post(EXECUTOR, closure, reasons="-", causes_digest="-")).status_code == 403
+    assert await office.post_refused(HEAD, closure, reasons="-") == "invalid-input"
+    assert await keep(district, kept) is None
     successor = await create_successor(district, cancelled)
     cancellation = DecisionCancelled(happened_at=office.clock.at, successor=successor, number="SZK/2016/000004")
     await office.deliver_event("intake", str(cancelled), cancellation, cancelled)

@@ -10,17 +10,13 @@ class KeepBenefit(Command):
     """Ends the review without a recalculation. A later change opens a new one."""
 
     reasons: PrintedText
-    causes_digest: str | None = Field(
-        None, max_length=64, description="The review's `digest`, so that no cause is closed unseen"
-    )
+    causes_digest: str = Field(max_length=64, description="The review's `digest`, so that no cause is closed unseen")
 
 
 class RecalculateList(Command):
     """Brings a list of recipients to the corrected MCI. Nobody's sum falls below what was sent to them."""
 
-    causes_digest: str | None = Field(
-        None, max_length=64, description="The review's `digest`, so that no figure is applied unseen"
-    )
+    causes_digest: str = Field(max_length=64, description="The review's `digest`, so that no figure is applied unseen")
 
 
 class ApplyCorrectedFigures(Command):

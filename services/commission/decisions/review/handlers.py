@@ -42,11 +42,11 @@ async def recalculate_list(work: UnitOfWork, acting: ActorContext, application: 
     return case.subject
 
 
-async def _load_open_review(work: UnitOfWork, case: Case, shown_digest: str | None) -> Review:
+async def _load_open_review(work: UnitOfWork, case: Case, shown_digest: str) -> Review:
     review = await load_review(work, case)
     if not review.causes:
         raise NothingToReview
-    if shown_digest not in (None, review.digest):
+    if shown_digest != review.digest:
         raise ReviewCausesChanged
     return review
 
