@@ -1,15 +1,16 @@
 """The case that is created when an example case is played: its current state, and helpers that send API requests about it."""
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
 from typing import Any
 from uuid import uuid4
 
-from reglament.client.client import PATIENCE, PENDING_EVENTS_RETRY_SECONDS, Answered, Client
+from reglament.client.client import PATIENCE, Client
 from reglament.demo import signing, step_requests
+from reglament.demo.delivery import retry_until_delivered
 from reglament.demo.environment import DemoEnvironment, FictionalApplicant
 from reglament.demo.login import log_in_with_certificate
 from reglament.demo.people import DEMO_PASSWORD, DEMO_USERNAME_BY_ROLE, find_separate_decider
@@ -172,7 +173,9 @@ class ScriptedCase:
         Return the consistency token (`after`), which lets a later read wait for the command's result.
         """
         client = await self.stage.get_client(handle)
-        done = await self._retry_until_notices_are_delivered(lambda: client.command(path, body, **options))
+        done = await retry_until_delivered(
+            partial(client.command, path, body, **options), self._hand_over_notices_to_rivals
+        )
         return str(done["after"])
 
     async def send_confirmed_command(self, handle: str, path: str, body: dict[str, Any], **options: Any) -> str:
@@ -188,24 +191,11 @@ class ScriptedCase:
             sign = partial(
                 signing.add_signature, await self.stage.get_client(handle), self.stage.get_iin(handle), path, body
             )
-            body = await self._retry_until_notices_are_delivered(sign)
+            body = await retry_until_delivered(sign, self._hand_over_notices_to_rivals)
         return await self.send_command(handle, path, body)
 
-    async def _retry_until_notices_are_delivered[T](self, send: Callable[[], Awaitable[T]]) -> T:
-        """The applicant has a cabinet, whose delivery is recorded a moment after the notice. The rivals have none."""
-        deadline = asyncio.get_running_loop().time() + PATIENCE
-        while True:
-            try:
-                return await send()
-            except Answered as refusal:
-                is_undelivered = refusal.problem.get("code") == "notice-not-delivered-yet"
-                if not is_undelivered or asyncio.get_running_loop().time() > deadline:
-                    raise
-            await self._hand_over_notices_to_rivals()
-            await asyncio.sleep(PENDING_EVENTS_RETRY_SECONDS)
-
     async def _hand_over_notices_to_rivals(self) -> None:
-        """Record each notice as handed over on the day it was sent, so that no deadline of the script moves."""
+        """Rivals have no cabinet. Each notice counts as handed over on the day it was sent, so that no deadline of the script moves."""
         clerk = await self.stage.get_client("clerk")
         for rival in [self.application] if self.is_rival else self.rivals.values():
             for notice in await clerk.get(f"/api/notification/v1/applications/{rival}/deliveries"):

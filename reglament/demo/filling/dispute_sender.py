@@ -51,7 +51,7 @@ class ExampleOfficeActionSender(ActionSender):
             await super().send_action(action)
         elif (index := self.plan.call_indexes[action.step]) not in self.abandoned:
             async with self._abandon_cases_if_command_rejected(index):
-                await self._calls.methods_by_action_kind[action.kind](action)
+                await self._perform(self._calls.methods_by_action_kind[action.kind], action)
 
     async def _send_command_with_scanned_document(self, action: Action, request: StepRequest) -> None:
         """Upload the scan of an applicant's objection or complaint as the clerk, and send the command that records it.

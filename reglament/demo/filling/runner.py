@@ -14,7 +14,6 @@ from reglament.demo.filling.example_office import (
     load_example_office,
     plan_example_office,
 )
-from reglament.demo.filling.hand_overs import hand_over_earlier_notices
 from reglament.demo.filling.jobs import FillingJob, FillingJobs
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import Action, build_schedule
@@ -23,7 +22,6 @@ from reglament.demo.filling.staff import LoggedInDemoClients
 from reglament.demo.periods import StoryPeriod
 from reglament.demo.playback import OperatorClientContextManager
 from reglament.storage.filling_checkpoint import FillingCheckpoint, load_filling_checkpoint, save_filling_checkpoint
-from shared.identity.roles import Role
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.refusal import Refused
 
@@ -168,8 +166,7 @@ async def _send_actions_of_one_day(sender: ActionSender, actions: Sequence[Actio
     An action waits for earlier actions on the same cases. Registrations wait for each other, to keep case numbers in
     order. If an action fails, its error is raised after all other actions have finished.
     """
-    clerk = await sender.logins.get_official_client(sender.office.find_official_username(Role.CHANCELLERY))
-    await hand_over_earlier_notices(clerk, actions[0].at)
+    await sender.hand_over_notices(actions[0].at)
     slots, tasks, latest = asyncio.Semaphore(MAX_CONCURRENT_ACTIONS), [], dict[int | str, asyncio.Task[None]]()
 
     async def send_after_prerequisites(action: Action, prerequisites: list[asyncio.Task[None]]) -> None:

@@ -5,12 +5,15 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from decimal import Decimal
+from functools import partial
 from typing import Any
 
 from reglament.client.client import Answered
 from reglament.demo import step_requests
+from reglament.demo.delivery import retry_until_delivered
 from reglament.demo.filling import payloads
 from reglament.demo.filling.cases import PlannedCase
+from reglament.demo.filling.hand_overs import hand_over_earlier_notices
 from reglament.demo.filling.office import DemoOffice, OfficeStaff
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.staff import LoggedInDemoClients
@@ -126,7 +129,14 @@ class ActionSender:
             await self.register_application(action)
         elif (cases := tuple(c for c in action.cases if c.index not in self.abandoned)) or not action.cases:
             async with self._abandon_cases_if_command_rejected(*(case.index for case in cases)):
-                await self.methods_by_action_kind[action.kind](replace(action, cases=cases))
+                await self._perform(self.methods_by_action_kind[action.kind], replace(action, cases=cases))
+
+    async def _perform(self, method: PlannedActionMethod, action: Action) -> None:
+        await retry_until_delivered(partial(method, action), partial(self.hand_over_notices, action.at))
+
+    async def hand_over_notices(self, now: datetime) -> None:
+        clerk = await self.logins.get_official_client(self.office.find_official_username(Role.CHANCELLERY))
+        await hand_over_earlier_notices(clerk, now)
 
     async def wait_for_effects_of_bulk_action(self, action: Action) -> None:
         """A large sitting's events give way to requests, so the read models would fall ever further behind the filling."""
