@@ -42,7 +42,7 @@ async def test_operator_gives_codes_and_addresses_only_to_officials(counter: Int
     applicant = (await counter.get_application(await counter.register_application()))["applicant"]
     official = await create_official(counter, OTHER_IIN)
     for account, number, name, outcome in (
-        (applicant["account"], IIN, applicant["name"], "account-of-no-official"),
+        (applicant["account"], IIN, applicant["name"], "account-of-citizen"),
         (official, OTHER_IIN, "Ерлан Ахметов", "ok"),
     ):
         responses = [
@@ -52,6 +52,15 @@ async def test_operator_gives_codes_and_addresses_only_to_officials(counter: Int
             await post_as_operator(counter, "/accounts", number=number, name=name, **CONTACT),
         ]
         assert [*map(get_outcome, responses)] == [outcome] * 4
+
+
+async def test_role_does_not_open_a_citizens_cabinet_to_the_operator(counter: IntakeClient) -> None:
+    name = (await counter.get_application(await counter.register_application()))["applicant"]["name"]
+    assert (
+        get_outcome(await post_as_operator(counter, "/accounts", number=IIN, name=name, grants=[EXECUTOR_GRANT]))
+        == "ok"
+    )
+    assert get_outcome(await post_as_operator(counter, "/accounts/codes", number=IIN)) == "account-of-citizen"
 
 
 async def test_stranger_gets_no_role_until_the_other_name_is_confirmed(counter: IntakeClient) -> None:

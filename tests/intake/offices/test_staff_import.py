@@ -222,3 +222,4 @@ class TestImporting:
         assert (one["name"], one["name_differs"], one["code"], one["offices"]) == (None, True, None, [])
         [one] = (await send_table(counter, table, same_people=IIN)).json()["accounts"]
         assert (one["name"], [office["role"] for office in one["offices"]]) == ("Асқар Бейсенов", ["head"])
+        assert one["code"] is None, "it would open the citizen's cabinet to the operator"

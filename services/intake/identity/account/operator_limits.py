@@ -1,7 +1,7 @@
 """Keeps an operator out of other people's accounts. The server's token is exempt: its reader can read the databases."""
 
 from services.intake.identity.account.domain import Account
-from services.intake.identity.account.refusals import AccountOfNoOfficial, OperatorMayNotSetPassword
+from services.intake.identity.account.refusals import AccountOfCitizen, OperatorMayNotSetPassword
 from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 from shared.identity.tokens import Caller
 
@@ -11,7 +11,15 @@ def require_right_to_set_password(caller: Caller) -> None:
         raise OperatorMayNotSetPassword
 
 
+def has_right_to_manage(caller: Caller, account: Account) -> bool:
+    """A code would open the holder's cabinet, and their e-mail address receives their notices.
+
+    A role does not lift this for somebody with cases, because the operator can give it to anybody.
+    """
+    is_only_official = bool(account.official_roles) and not account.related_application_ids
+    return is_only_official or caller.account == SERVER_TOKEN_ACCOUNT
+
+
 def require_right_to_manage(caller: Caller, account: Account) -> None:
-    """A citizen's code would open their cabinet, and their e-mail address receives their notices."""
-    if caller.account != SERVER_TOKEN_ACCOUNT and not account.official_roles:
-        raise AccountOfNoOfficial
+    if not has_right_to_manage(caller, account):
+        raise AccountOfCitizen

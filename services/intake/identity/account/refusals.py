@@ -219,8 +219,8 @@ class OperatorMayNotSetPassword(Forbidden):
     field = "/password"
 
 
-class AccountOfNoOfficial(Forbidden):
-    """An operator issues codes and sets e-mail addresses only for officials. The server's token may do so for anybody."""
+class AccountOfCitizen(Forbidden):
+    """An operator issues codes and sets e-mail addresses only for officials who have no case of their own."""
 
 
 class FreshLoginNeeded(Refused):

@@ -16,6 +16,7 @@ from services.intake.identity.account.domain import Account
 from services.intake.identity.account.grants import require_no_self_grant
 from services.intake.identity.account.handlers import emit_official_named_event_if_changed
 from services.intake.identity.account.notices import save_account
+from services.intake.identity.account.operator_limits import has_right_to_manage
 from services.intake.identity.account.password_codes import PASSWORD_CODE_LIFETIME
 from services.intake.offices.staff.importing.refusals import FirstDayTooFar
 from services.intake.offices.staff.importing.table import StaffRow
@@ -24,6 +25,7 @@ from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.case.refusals import SelfGrantForbidden
 from shared.contracts.personal import Personal
 from shared.identity.names import can_be_same_person, measure_name_fullness
+from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.check import TableErrorWithLocation, TableHasInvalidRows, TableValidationResult
 from shared.tables.people import NameDiffersFromKnown
@@ -84,7 +86,9 @@ async def import_staff(work: UnitOfWork, acting: ActorContext, table: StaffImpor
     for account, (iin, rows) in zip(opened, table.rows_by_iin.items(), strict=True):
         is_confirmed = iin in table.confirmed_iins
         outcomes.append(
-            _grant_roles_and_issue_one_time_code(account, rows, is_confirmed, table.new_codes, needed_until)
+            _grant_roles_and_issue_one_time_code(
+                acting.caller, account, rows, is_confirmed, table.new_codes, needed_until
+            )
         )
         if not outcomes[-1].name_differs:
             await emit_official_named_event_if_changed(work, account)
@@ -135,7 +139,12 @@ def _does_account_have_different_name(account: Account, name: str) -> bool:
 
 
 def _grant_roles_and_issue_one_time_code(
-    account: Account, rows: Sequence[StaffRow], is_confirmed: bool, new_codes: bool, needed_until: datetime
+    caller: Caller,
+    account: Account,
+    rows: Sequence[StaffRow],
+    is_confirmed: bool,
+    new_codes: bool,
+    needed_until: datetime,
 ) -> PersonImportResult:
     """Grant one person the roles in their spreadsheet rows, and issue a one-time code if they have no password.
 
@@ -151,7 +160,7 @@ def _grant_roles_and_issue_one_time_code(
     for grant in (grant for row in rows for grant in row.grants):
         account.grant_role(grant)
     code, has_valid_code = None, account.password_code is not None and needed_until <= account.password_code.until
-    if account.credential is None and (new_codes or not has_valid_code):
+    if account.credential is None and (new_codes or not has_valid_code) and has_right_to_manage(caller, account):
         account.issue_password_code(code := uuid4(), needed_until + PASSWORD_CODE_LIFETIME)
     change: Literal["created", "updated", "unchanged"] = (
         "created" if is_new else "unchanged" if account.grants == held else "updated"
