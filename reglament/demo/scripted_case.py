@@ -195,7 +195,7 @@ class ScriptedCase:
         return await self.send_command(handle, path, body)
 
     async def _hand_over_notices_to_rivals(self) -> None:
-        """Rivals have no cabinet. Each notice counts as handed over on the day it was sent, so that no deadline of the script moves."""
+        """Rivals have no cabinet. The day on which a notice was sent is recorded, so that no deadline moves."""
         clerk = await self.stage.get_client("clerk")
         for rival in [self.application] if self.is_rival else self.rivals.values():
             for notice in await clerk.get(f"/api/notification/v1/applications/{rival}/deliveries"):
