@@ -43,7 +43,7 @@ async def resume_session(visit: PortalRequestContext) -> None:
 async def _end_session_if_idle(visit: PortalRequestContext) -> None:
     """End an official's session an hour after they last opened a page or sent a form.
 
-    The API cannot see that, because an open page's live updates keep renewing the session.
+    The API cannot see that, because an open page's live updates keep renewing the session. They do not ask for HTML by name.
     """
     if not visit.is_official:
         return
@@ -52,7 +52,7 @@ async def _end_session_if_idle(visit: PortalRequestContext) -> None:
         with suppress(ApiError):
             await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/current/end")
         clear_session(visit)
-    elif visit.request.method == "POST" or visit.request.headers.get("Sec-Fetch-Mode") == "navigate":
+    elif visit.request.method == "POST" or "text/html" in visit.request.headers.get("Accept", ""):
         visit.cookies["active"] = (str(now), None)
 
 

@@ -27,7 +27,7 @@ async def test_account_page_asks_for_the_new_password_first():
 async def test_live_updates_do_not_keep_an_officials_session(minutes, is_ended):
     api, requests = stub_api(sessions=[], me=ME, end={})
     browser = portal_browser(api, session=fake_token(role="head"), active=str(int(time.time()) - minutes * 60))
-    response = await browser.get("/account", headers={"Sec-Fetch-Mode": "cors"})
+    response = await browser.get("/account", headers={"Accept": "*/*"})
     assert any(path.endswith("/sessions/current/end") for _, path, _ in requests) is is_ended
     assert not response.cookies.get("active")
 
@@ -35,5 +35,5 @@ async def test_live_updates_do_not_keep_an_officials_session(minutes, is_ended):
 async def test_opening_a_page_counts_as_use():
     earlier = int(time.time()) - 600
     browser = portal_browser(stub_api(sessions=[], me=ME)[0], session=fake_token(role="head"), active=str(earlier))
-    response = await browser.get("/account", headers={"Sec-Fetch-Mode": "navigate"})
+    response = await browser.get("/account", headers={"Accept": "text/html,*/*;q=0.8"})
     assert int(response.cookies["active"]) > earlier
