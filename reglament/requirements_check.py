@@ -17,6 +17,7 @@ from deploy.kafka.agencies import (
 )
 from deploy.kafka.agency_listener import load_agency_listener
 from deploy.postgres import requirements as postgres
+from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.requirements import ServerRequirement, check_open_file_limit
 from reglament.amounts_check import check_benefit_amounts
 from reglament.foreground import read_host
@@ -34,18 +35,21 @@ from reglament.work_check import check_backup_encryption, check_second_officials
 from shared.address import get_public_base_url, require_https_if_public
 from shared.contracts.feed_topics import FEED_WRITER
 from shared.contracts.topics import SERVICES
-from shared.environment import ConfigurationError
+from shared.environment import ConfigurationError, is_http_url
 from shared.operator_files import InvalidRegulation
+from shared.paths import is_present
+from shared.tls import is_unprotected_url
 
 CERTIFICATE_EXPIRY_WARNING_PERIOD = timedelta(days=30)
 MIN_ADVISED_PASSWORD_LENGTH = 16
+UPSTREAM_VARIABLE_PREFIXES = ("UPSTREAM_", "PORTAL_UPSTREAM_", "PORTAL_INTERFACE")
 
 
 async def check_requirements(home: Path) -> list[ServerRequirement]:
     """Return each requirement for PostgreSQL, Kafka and this machine, and whether it is met.
 
     - PostgreSQL: the server in POSTGRES_HOST is checked, or else the data folder's local server. The check is skipped
-      if KAFKA_BOOTSTRAP is set and POSTGRES_HOST is not.
+      if only KAFKA_BOOTSTRAP is set, and the folder holds no databases.
     - Kafka: the brokers in KAFKA_BOOTSTRAP are checked, or else the data folder's local brokers, if any are running.
     """
     stack_variables = find_stack_kafka_variables(home)
@@ -53,12 +57,14 @@ async def check_requirements(home: Path) -> list[ServerRequirement]:
     requirements = [
         check_open_file_limit(),
         _check_public_address(home),
+        *_check_upstreams(home),
         *_check_operator_files(find_agencies_file(environment)),
         *await check_mail_server(environment),
         *await check_sms_gateway(home, environment),
     ]
     requirements += _check_agency_listener(environment, int(stack_variables.get("KAFKA_REPLICATION", 0)) or None)
-    if os.environ.get("POSTGRES_HOST") or not os.environ.get("KAFKA_BOOTSTRAP"):
+    has_postgres = os.environ.get("POSTGRES_HOST") or is_present(EmbeddedPostgres(home).data)
+    if has_postgres or not os.environ.get("KAFKA_BOOTSTRAP"):
         try:
             with open_postgres(home) as cluster:
                 requirements += await postgres.check_postgres_requirements(cluster, DATABASES)
@@ -119,6 +125,18 @@ def _check_public_address(home: Path) -> ServerRequirement:
         return ServerRequirement("This installation", "address", True, get_public_base_url() or unnamed, to_start=False)
     except ConfigurationError as unset:
         return ServerRequirement("This installation", "address", False, str(unset))
+
+
+def _check_upstreams(home: Path) -> list[ServerRequirement]:
+    """Name each variable by which the gateway or the portal would reach another machine without TLS."""
+    advice = "it names another machine; give it an https URL, and that process a certificate in LISTEN_PEM"
+    return [
+        ServerRequirement("This installation", name, False, advice)
+        for name, value in sorted(os.environ.items())
+        if name.startswith(UPSTREAM_VARIABLE_PREFIXES)
+        and any(is_http_url(url) and is_unprotected_url(url) for url in value.replace(",", " ").split())
+        and not is_demo_home(home)
+    ]
 
 
 def _check_operator_files(agencies_file: Path) -> list[ServerRequirement]:

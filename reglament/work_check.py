@@ -5,6 +5,8 @@ It reads the databases directly, so that it also works while the services are st
 
 from collections import Counter
 
+from asyncpg import InsufficientPrivilegeError
+
 from deploy.postgres.provision import PostgresCluster, get_database_name
 from deploy.postgres.requirements import CONNECTION_ERRORS
 from deploy.postgres.session import open_session
@@ -53,10 +55,14 @@ async def check_backup_encryption(cluster: PostgresCluster) -> list[ServerRequir
     return [ServerRequirement("This installation", "backups", False, advice, to_start=False)]
 
 
-async def _read_column(cluster: PostgresCluster, service: str, sql: str) -> list[str]:
+async def _read_column(cluster: PostgresCluster, service: str, sql: str, user: str = "postgres") -> list[str]:
     """Return nothing if the database is unreachable, which another line reports, or has not built the table yet."""
     try:
-        async with open_session(cluster.build_database_dsn(get_database_name(service))) as connection:
+        async with open_session(cluster.build_database_dsn(get_database_name(service), user)) as connection:
             return [row[0] for row in await connection.fetch(sql)]
+    except InsufficientPrivilegeError:  # The read models are the service's own, and the administrator is no superuser.
+        if user == service:
+            raise
+        return await _read_column(cluster, service, sql, service)
     except CONNECTION_ERRORS:
         return []

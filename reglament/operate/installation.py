@@ -65,7 +65,10 @@ def login(
     Also prompts for the code of an official's second factor, and sets one up at the first login.
     """
     from reglament.client.connection import log_in
+    from shared.tls import is_unprotected_url
 
+    if is_unprotected_url(url):
+        raise typer.BadParameter("the password would reach another machine unencrypted; use its https address")
     number = typer.prompt("IIN or BIN", err=True)
     password = typer.prompt("Password", hide_input=True, err=True)
     advice = run_async_or_exit_on_error(log_in(url, number, password, _ask_for_code, _ask_to_enrol), title=None)
