@@ -52,8 +52,8 @@ class TestDeadLetteredRecord:
         assert (await self._discard(counter, record)).status_code == 404
 
     async def test_event_that_a_case_lacks_cannot_be_discarded(self, counter: IntakeClient) -> None:
-        application = str(await counter.register_application())
-        envelope = (("ce_source", b"commission"), ("ce_subject", application.encode()), ("ce_sequence", b"1"))
+        """Even the case's registration may be a dead letter too."""
+        envelope = (("ce_source", b"commission"), ("ce_subject", str(uuid4()).encode()), ("ce_sequence", b"1"))
         record = await self._create_dead_letter(counter, INVALID_RECORD._replace(headers=envelope))
         refused = await self._discard(counter, record)
         assert (refused.status_code, refused.json()["code"]) == (409, "case-depends-on-dead-letter")
