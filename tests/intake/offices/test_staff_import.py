@@ -220,6 +220,6 @@ class TestImporting:
         table = f"{HEADINGS}{IIN};Сәуле Ахметова;head;{PROVIDER}".encode()
         [one] = (await send_table(counter, table)).json()["accounts"]
         assert (one["name"], one["name_differs"], one["code"], one["offices"]) == (None, True, None, [])
-        [one] = (await send_table(counter, table, same_people=IIN)).json()["accounts"]
+        [one] = (await send_table(counter, table, caller=uuid4(), same_people=IIN)).json()["accounts"]
         assert (one["name"], [office["role"] for office in one["offices"]]) == ("Асқар Бейсенов", ["head"])
         assert one["code"] is None, "it would open the citizen's cabinet to the operator"

@@ -71,8 +71,8 @@ async def import_staff_table(
     """Open accounts and grant roles from an XLSX or CSV file with each official's IIN, name, role and office.
 
     If any cell is wrong, all wrong cells are listed and no account changes. Everybody without a password or a
-    case of their own gets a one-time code. No role is removed, and `operator` is never granted. Sending the same file again changes nothing. A
-    dry run checks only the caller's access, and does not read the file.
+    case of their own gets a one-time code. No role is removed, and `operator` is never granted. Sending the same file
+    again changes nothing. A dry run checks only the caller's access, and does not read the file.
     """
     if by.optional_key is None:
         raise DryRunSucceeded(would_write=True)
