@@ -2345,6 +2345,12 @@ class AccountResponse(TypedDict):
 
 
 @final
+class OwnCaseListItem(TypedDict):
+    id: str
+    number: str
+
+
+@final
 class DisclosureItem(TypedDict):
     at: str
     reader: str
@@ -5663,6 +5669,8 @@ class TypedRoutes:
         async def read(self, route: Literal["/api/intake/v1/accounts/commands"], /, *, after: QueryValue = None) -> list[AvailableCommandResponse]: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/accounts/me"], /) -> AccountResponse: ...
+        @overload
+        async def read(self, route: Literal["/api/intake/v1/accounts/me/applications"], /) -> list[OwnCaseListItem]: ...
         @overload
         async def read(self, route: Literal["/api/intake/v1/accounts/me/disclosures"], /, *, cursor: QueryValue = None, limit: QueryValue = None) -> DisclosuresPage: ...
         @overload

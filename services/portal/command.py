@@ -1,7 +1,7 @@
 """Finds the command that a URL names, and renders its form."""
 
 import asyncio
-from collections.abc import Collection
+from collections.abc import Awaitable, Collection
 from typing import TypedDict
 from uuid import uuid4
 
@@ -16,6 +16,7 @@ from services.portal.cases.known_applicant import offer_known_applicant
 from services.portal.cases.merits import fetch_merits
 from services.portal.cases.receipt_time import REGISTERING_COMMANDS, ask_for_one_date
 from services.portal.cases.state import fetch_case_commands, fetch_case_state
+from services.portal.disputes.complaint import COMPLAINT_COMMANDS
 from services.portal.document_ids import find_document
 from services.portal.expertise.forms import (
     DRAFT_DIGEST_INPUT,
@@ -35,6 +36,7 @@ from services.portal.forms import (
     restore_submitted_values,
 )
 from services.portal.offices.operator.seats import add_seats_to_new_body
+from services.portal.outages import none_if_service_down
 from services.portal.resource_commands import fetch_resource_commands
 from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.typed_fields import lay_out_typed_fields
@@ -98,7 +100,7 @@ async def find_available_command(
     With `name`, return the command of that name for the same resource instead.
     """
     name, item = name or visit.request.path_params["command"], visit.request.query_params.get("item")
-    return await _find_command(visit, name, item, CASE_HANDLING_SERVICES)
+    return await _find_command(visit, name, item, ["intake"] if name in COMPLAINT_COMMANDS else CASE_HANDLING_SERVICES)
 
 
 async def find_same_command(
@@ -158,7 +160,9 @@ async def render_command_form(
     status: int = 200,
 ) -> Response:
     """Render a command's form. `submitted` holds the previous input, and `problem` says why it was rejected."""
-    subject = _fetch_subject_of_command_form(visit, offer)
+    subject: Awaitable[dict[str, object] | None] = _fetch_subject_of_command_form(visit, offer)
+    if offer["name"] in COMPLAINT_COMMANDS:
+        subject = none_if_service_down(subject)
     form, context, progress = await asyncio.gather(
         prepare_command_form(visit, offer),
         none_if_forbidden_or_not_found(subject) if problem else subject,  # Input outlives the loss of access.

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 
 import httpx
 from starlette.applications import Starlette
@@ -28,6 +29,7 @@ from services.portal.cookies import HostCookiesMiddleware
 from services.portal.copy_mark import detect_copy
 from services.portal.demonstration import examples, playback, stories
 from services.portal.demonstration.access import detect_demo_installation
+from services.portal.disputes.complaint import fetch_links_to_complain
 from services.portal.evaluation import pages as evaluation
 from services.portal.expertise import routes as expertise
 from services.portal.form_limits import (
@@ -200,6 +202,14 @@ async def _prepare_visit(visit: PortalRequestContext) -> None:
     await detect_copy(visit)
 
 
+async def _render_api_error(visit: PortalRequestContext, problem: ApiError) -> Response:
+    links: dict[str, str] = {}
+    if problem.status >= 500:
+        with suppress(ApiError, TimeoutError):
+            links = await fetch_links_to_complain(visit)
+    return visit.render_page("problem.html", problem.status, problem=visit.describe_error(problem), to_complain=links)
+
+
 def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> Callable[[Request], Awaitable[Response]]:
     async def handle_page_request(request: Request) -> Response:
         visit = PortalRequestContext.from_request(request)
@@ -213,7 +223,7 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> C
             if problem.status == 401 and request.method != "POST":
                 response = visit.redirect("/login", to=request.url.path + (query and f"?{query}"))
             else:
-                response = visit.render_page("problem.html", problem.status, problem=visit.describe_error(problem))
+                response = await _render_api_error(visit, problem)
         except HTTPException as refused:
             response = visit.render_page(
                 "problem.html", refused.status_code, problem=visit.build_portal_error("not-read")

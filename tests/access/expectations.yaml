@@ -51,6 +51,7 @@ shared:
   GET /spans/slow-or-failed: overseers
   GET /openings: auditor
   GET /security-log: auditor
+  GET /accounts/me/applications: applicant*
   GET /accounts/me/disclosures: applicant*
   GET /parked: overseers
   POST /parked/{reader}/{subject}/retry: operator

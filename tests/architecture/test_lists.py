@@ -24,6 +24,7 @@ ALLOWED_LOADS = {
     "_find_offices_for_choosing_roles": "only a case that was read by an official of several offices",
     "find_moved_deadlines": "no read model holds the deadlines of a calendar that is only proposed; the cases are capped",
     "_may_be_party": "only a page's cases with experts; the logs and the expertise service store no party's IIN",
+    "list_own_cases": "the caller's own cases, and only while the cabinet is down",
     "list_my_benefits": "the caller's own cases; payments must be current, and no read model stores a bank account",
 }
 """The functions that may load cases or sittings for a list, with the reason."""

@@ -1,6 +1,6 @@
 """Hearings, complaints, revocations, demands and the cases that follow a cancelled refusal."""
 
-from services.intake.cases.application import received_complaints
+from services.intake.cases.application import own_cases_api, received_complaints
 from services.intake.disputes.complaint import api as complaint_api
 from services.intake.disputes.complaint import documents as complaint_documents
 from services.intake.disputes.complaint import domain as complaint_domain
@@ -23,6 +23,7 @@ AREA = Area(
     routers=(
         hearing_handlers.router,
         complaint_api.router,
+        own_cases_api.router,
         complaint_handlers.router,
         successor_handlers.router,
         revocation_handlers.router,

@@ -166,6 +166,18 @@ async def test_complaint_of_the_last_day_is_in_time_though_a_service_is_down(cas
     assert (complaint.endswith(one["id"]), listed["unregistered"]) == (True, [])
 
 
+async def test_waiting_complaint_of_a_decision_that_is_overdue_is_one_of_silence(undecided):
+    undecided.move_clock("2026-04-16 09:00")
+    await delay_events(undecided, "commission", 31)
+    await complain(undecided, about="decision")
+    await delay_events(undecided, "commission", 0)
+    assert [one["about"] for one in (await register_waiting(undecided))["items"]] == ["silence"]
+
+
+async def test_intake_lists_the_applicants_own_cases(case):
+    assert [one["id"] for one in await case.applicant.get(f"{PREFIX}/accounts/me/applications")] == [str(case.id)]
+
+
 async def test_waiting_complaint_that_repeats_an_open_one_says_why_it_has_no_number(case):
     await delay_events(case, "commission", 31)
     for _ in range(2):
@@ -178,7 +190,8 @@ async def test_waiting_complaint_that_repeats_an_open_one_says_why_it_has_no_num
 
 
 @pytest.mark.parametrize(
-    ("about", "subject"), [(None, "stop"), ("stop", "stop"), ("demand", "stop"), ("decision", "decision")]
+    ("about", "subject"),
+    [(None, "stop"), ("stop", "stop"), ("silence", "stop"), ("demand", "stop"), ("decision", "decision")],
 )
 async def test_complaint_can_contest_a_stop_that_is_still_on_its_way(undecided, about, subject):
     case = undecided

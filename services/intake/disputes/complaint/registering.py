@@ -33,7 +33,6 @@ RETRY_INTERVAL_SECONDS = 2
 FINAL_REFUSALS = (
     refusals.NothingToComplainOf,
     refusals.ComplaintAlreadyOpen,
-    refusals.ComplainAtCounter,
     refusals.ComplaintInErasedCase,
     RegistrationAnnulled,
 )
@@ -48,16 +47,25 @@ async def have_decisions_arrived(store: EventStore) -> bool:
 
 
 async def register_complaint(
-    work: UnitOfWork, case: Case, complaint: UUID, request: ComplaintRequest, issuer: DocumentIssuer
+    work: UnitOfWork,
+    case: Case,
+    complaint: UUID,
+    request: ComplaintRequest,
+    issuer: DocumentIssuer,
+    *,
+    has_waited: bool = False,
 ) -> None:
-    """Give the complaint its number, deadlines and receipt. Every refusal is raised before anything is saved."""
+    """Give the complaint its number, deadlines and receipt. Every refusal is raised before anything is saved.
+
+    Whoever was told that their complaint is received is no longer sent to the counter.
+    """
     require_case_accepts_complaints(case)
     rule = get_complaint_law_in_force(case, request.received_at)
     grievance = choose_complaint_subject(
         case,
         request.about,
         request.received_at,
-        is_online=request.handed_in_through == "cabinet",
+        is_online=request.handed_in_through == "cabinet" and not has_waited,
         reduction=request.reduction,
         old_notices=await load_old_notices(work, case),
     )
@@ -105,7 +113,7 @@ async def _register_oldest_waiting_complaint(work: UnitOfWork, application: UUID
     about, reduction = find_likeliest_subject(case, received.request)
     request = received.request.model_copy(update={"about": about, "reduction": reduction})
     try:
-        await register_complaint(work, case, received.complaint, request, issuer)
+        await register_complaint(work, case, received.complaint, request, issuer, has_waited=True)
     except FINAL_REFUSALS as refusal:
         received.settle(refusal.code())
     else:

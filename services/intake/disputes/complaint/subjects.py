@@ -83,14 +83,16 @@ def choose_complaint_subject(
 def find_likeliest_subject(case: Case, request: ComplaintRequest) -> tuple[ComplaintSubject | None, UUID | None]:
     """Return `about` and `reduction` for a complaint that has waited, whose author can no longer be asked.
 
-    If it names no decision that existed, it is about the newest one, so that a wrong choice does not cost the right to
-    complain. A complaint of silence stays one, because its author knew of no decision.
+    A wrong choice must not cost the right to complain. So if it names no decision that existed, it is about the newest
+    one, or about the delay if there was none.
     """
     grievances = list_contestable_decisions_or_delay(case, request.received_at)
     decisions = {one.contested: one.about for one in grievances if one.contested}
     if request.reduction in decisions and request.about in (None, decisions[request.reduction]):
         return request.about, request.reduction
-    if not decisions or request.about == "silence" or request.about in decisions.values():
+    if not decisions:
+        return "silence", None
+    if request.about in decisions.values():
         return request.about, None
     newest = max(decisions, key=lambda contested: case.events[contested].at)
     return decisions[newest], newest
