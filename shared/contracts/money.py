@@ -56,7 +56,12 @@ class BenefitEvent(CaseFact, SensitiveModel):
 
 
 class StandingChanged(BenefitEvent):
-    """What is due or owed changed for a reason that has no event of its own, such as a corrected decision."""
+    """What is due or owed changed for a reason that has no event of its own, such as a corrected decision.
+
+    `has_died` is true if the event reports a death that stops nothing, and false if it takes that report back.
+    """
+
+    has_died: Annotated[bool | None, Sensitive(None)] = None
 
 
 class PaymentWithheld(BenefitEvent):

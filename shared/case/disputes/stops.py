@@ -6,7 +6,7 @@ from uuid import UUID, uuid5
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.contracts.commission import GrantStopped
-from shared.contracts.money import BenefitEvent, GrantResumed
+from shared.contracts.money import BenefitEvent, GrantResumed, StandingChanged
 
 STOP_ID_NAMESPACE = UUID("6f0d3c0e-52b1-4f5e-9a55-0c1f7f6a2d84")
 
@@ -28,10 +28,21 @@ def find_active_decision_to_stop_benefit(case: Case) -> CaseEvent | None:
 
 
 def find_stop_for_death(case: Case) -> CaseEvent | None:
-    """Return the event that told of the recipient's death, whichever stop is in force.
+    """Return the event that told of the recipient's death, whichever stop is in force, if any.
 
     Regulations mark a death as a permanent ground to stop a benefit.
     """
+    return _find_death_among_stops(case) or find_death_without_stop(case)
+
+
+def find_death_without_stop(case: Case) -> CaseEvent | None:
+    """Return the standing report of a death that came after the benefit's end, or after its one-time sum was paid."""
+    reports = (e for e in case.events.values() if isinstance(e.body, StandingChanged) and e.body.has_died is not None)
+    latest = max(reports, key=lambda event: event.version, default=None)
+    return latest if latest and isinstance(latest.body, StandingChanged) and latest.body.has_died else None
+
+
+def _find_death_among_stops(case: Case) -> CaseEvent | None:
     gives = case.procedure.gives
     grounds = {ground.code for ground in gives.stops if ground.for_good} if gives else set()
     stop = find_active_decision_to_stop_benefit(case)

@@ -297,7 +297,7 @@ class TestStops:
         assert await district.get_reserved_and_owed() == ("900.00", "0.00")
         assert await stop(district, grant, "moved-away", "2016-06-15") == "stop-was-quashed"
 
-    async def test_death_quashed_behind_another_stop_is_lifted_for_the_person_by_an_executor(
+    async def test_death_quashed_behind_another_stop_waits_to_be_lifted_for_the_person(
         self, district: District
     ) -> None:
         office, grant = district.office, await district.create_grant(0, "monthly", count="100")
@@ -306,9 +306,12 @@ class TestStops:
         await stop(district, grant, "death", "2016-06-15")
         filed = await complain(office, grant, "stop")
         await stop(district, grant, "institution", "2016-05-15")
+        await hold_requests(district)
         await decide(office, grant, filed)
         assert await list_stopped(district, grant, other) == [True, True]
-        assert await district.lift_circumstance(0, "mistaken") is None
+        [request] = await get_waiting_paths(district)
+        await office.get_ok(EXECUTOR, request)
+        await office.post_ok(EXECUTOR, f"{request}/approval")
         assert await list_stopped(district, grant, other) == [True, False]
 
     async def test_blocked_resumption_is_awaited_again_after_another_stop(self, district: District) -> None:

@@ -5,7 +5,7 @@ from uuid import UUID
 import pytest
 
 from shared.case.disputes.revocation import find_stop_with_unclaimed_months
-from shared.case.disputes.stops import find_stop_for_death
+from shared.case.disputes.stops import find_active_decision_to_stop_benefit, find_stop_for_death
 from tests.commission.confirmations import get_waiting_paths
 from tests.commission.debts import post
 from tests.commission.district import District
@@ -112,6 +112,18 @@ async def test_earlier_death_is_in_force_if_no_stopped_month_was_sent(district: 
     assert await post(district, application, "stop", ground=FALSE_DATA, since="2016-05-10") is None
     await district.record_circumstance(0, "2016-05-03")
     assert find_stop_for_death(await load_current_case(district, application))
+
+
+async def test_death_is_known_although_it_stops_nothing(district: District) -> None:
+    application = await grant_family(district, 0, what="fire")
+    await district.issue_pay_list()
+    district.office.clock.at = AT
+    await district.record_circumstance(0, "2016-05-03")
+    case = await load_current_case(district, application)
+    assert find_stop_for_death(case)
+    assert find_active_decision_to_stop_benefit(case) is None
+    assert await district.lift_circumstance(0, "mistaken") is None
+    assert find_stop_for_death(await load_current_case(district, application)) is None
 
 
 async def test_death_is_known_behind_an_earlier_stop(district: District) -> None:

@@ -6,11 +6,13 @@ from uuid import UUID
 from services.commission.benefits.entitlement.chain import load_chain
 from services.commission.benefits.entitlement.commands import ResumePayments
 from services.commission.benefits.entitlement.four_eyes import build_entitlement_request
+from services.commission.benefits.entitlement.payee import get_payee
 from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits
+from services.commission.benefits.stop.commands import CancelReasonToStopBenefits
 from services.commission.benefits.stop.confirmables import RESUMPTION
-from services.commission.benefits.stop.handlers import resume_chain
-from services.commission.benefits.stop.manual_stops import resume_stopped_benefit
+from services.commission.benefits.stop.handlers import build_lifting_request, resume_chain
+from services.commission.benefits.stop.manual_stops import load_recipient_if_stop_is_permanent, resume_stopped_benefit
 from services.commission.benefits.stop.rulings import has_obstacle, queue_ruling, was_ruling_handled
 from shared.case.disputes.complaints import (
     CaseComplaint,
@@ -48,6 +50,7 @@ async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: Even
         undo = partial(_undo_replaced_stop, application=case.application, quashed=stop, complaint=complaint, by=author)
         if not await has_obstacle(work, undo):
             await undo(work)
+            await _queue_lifting_if_permanent(work, case.application, stop.ground, complaint, author, row.id)
 
 
 async def _load_and_resume_benefit(work: UnitOfWork, application: UUID, command: ResumePayments, by: UUID) -> str:
@@ -60,8 +63,8 @@ async def _undo_replaced_stop(
 ) -> str:
     """Undo a quashed stop behind the one in force, so that it cannot come back when that one is undone.
 
-    This benefit stays stopped, so no second official is asked. The person's other benefits would resume, so they are
-    left to an executor.
+    This benefit stays stopped, so no second official is asked. The person's other benefits would resume, so that
+    waits for one.
     """
     case, entitlement = await load_entitlement_with_case(work, application)
     reports = entitlement.list_reports_of_stop(get_stop_id(quashed))
@@ -74,3 +77,16 @@ async def _undo_replaced_stop(
                 work, await load_chain(work, case, entitlement), mistake, complaint.number, is_quashed=True
             )
     return str(application)
+
+
+async def _queue_lifting_if_permanent(
+    work: UnitOfWork, application: UUID, ground: str, complaint: CaseComplaint, by: UUID, ruling: UUID
+) -> None:
+    """A lifting cancels the ground's latest record, so none is queued if that record was not quashed."""
+    case, entitlement = await load_entitlement_with_case(work, application)
+    recipient = await load_recipient_if_stop_is_permanent(work, case, entitlement, ground)
+    recorded = recipient.list_reasons_to_stop_benefits(ground) if recipient else []
+    if recorded and (await load_chain(work, case, entitlement)).was_stop_quashed(ground, recorded[-1].since):
+        number = get_payee(case, entitlement).number
+        command = CancelReasonToStopBenefits(number=number, ground=ground, why="mistaken", reason=complaint.number)
+        await queue_ruling(work, [build_lifting_request(work, case, entitlement, command, by)], ruling)

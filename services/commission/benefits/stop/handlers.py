@@ -6,7 +6,7 @@ Each reason is recorded once. The same commit stops all benefits that the person
 from collections.abc import AsyncIterator, Sequence
 from contextlib import suppress
 from functools import partial
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
@@ -27,6 +27,7 @@ from services.commission.benefits.entitlement.payment_handlers import (
 )
 from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.benefits.entitlement.refusals import BenefitStopDateInFuture
+from services.commission.benefits.entitlement.stop_rules import find_stop_ground
 from services.commission.benefits.entitlement.updates import (
     load_benefit_recipients,
     save_entitlement_and_budget_on_exit,
@@ -43,9 +44,11 @@ from services.commission.benefits.stop.registry import BenefitStopTableEntry
 from shared.case.case import Case
 from shared.case.disputes.complaints import list_quashed_stops_awaiting_resumption
 from shared.case.disputes.revocation import is_revoked_in_chain
-from shared.case.disputes.stops import get_stop_id
+from shared.case.disputes.stops import find_death_without_stop, get_stop_id
+from shared.case.loading import load_case
 from shared.case.money.benefit_texts import get_benefit_definition
 from shared.case.refusals import UnknownRefusalGround
+from shared.contracts.money import StandingChanged
 from shared.identity.digests import compute_person_pseudonym
 from shared.identity.names import hash_name_words_for_same_person_check
 from shared.identity.roles import Role
@@ -117,7 +120,27 @@ async def stop_all_entitlements(
         await save_recipient_with_changed_stop_reasons(work, recipient)
         async for case, entitlement in iter_entitlements(work, recipient):
             has_stopped |= await stop_benefit_for_recorded_reasons(work, case, entitlement, [circumstance])
+            await _publish_death_without_stop(work, case, entitlement, recipient)
     return has_stopped
+
+
+async def _publish_death_without_stop(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, recipient: BenefitRecipient
+) -> None:
+    """Tell the case of a death that no stop tells of, or that it was a mistake. Nothing is sent to a dead person."""
+    if entitlement.share or entitlement.annulled:
+        return
+    chain = await load_chain(work, case, entitlement)
+    deaths = [
+        (code, since)
+        for code, since, _ in recipient.circumstances
+        if (ground := find_stop_ground(case, code)) and ground.for_good and not chain.was_stop_quashed(code, since)
+    ]
+    was_told = find_death_without_stop(case) is not None
+    is_news = not deaths if was_told else any(not chain.is_stopped_for(*death) for death in deaths)
+    if is_news:
+        told = StandingChanged(happened_at=work.now, standing=entitlement.payment_status, has_died=not was_told)
+        work.record_integration_event(case.subject, told)
 
 
 @router.command(
@@ -141,13 +164,22 @@ async def cancel_stop_reason_or_queue_for_confirmation(
     benefit = await anext(iter_entitlements(work, (await load_benefit_recipients(work, provider, [mark]))[mark]), None)
     if benefit is None:
         return await cancel(work)
-    case, payee = benefit[0], get_payee(*benefit)
+    await queue_if_effective(work, cancel, build_lifting_request(work, *benefit, command, acting.account))
+    return provider
+
+
+def build_lifting_request(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, command: CancelReasonToStopBenefits, by: UUID
+) -> ConfirmationRequest:
+    payee = get_payee(case, entitlement)
     proposal = Proposal(
-        provider=provider, kind="lifting", target=f"lifting:{payee.person}", application=case.application
+        provider=case.registered.provider,
+        kind="lifting",
+        target=f"lifting:{payee.person}",
+        application=case.application,
     )
     body, name = payee.as_personal_data(command.model_dump_json()), payee.as_personal_data(payee.name)
-    await queue_if_effective(work, cancel, ConfirmationRequest(uuid4(), proposal, body, name, acting.account, work.now))
-    return provider
+    return ConfirmationRequest(uuid4(), proposal, body, name, by, work.now)
 
 
 async def cancel_reason_to_stop_benefits(
@@ -186,6 +218,7 @@ async def resume_all_entitlements(
         if is_for_values or not await is_stopped_sum_granted_again(work, chain, counts_debts=True):
             with suppress(GrantIsRevoked):
                 await resume_chain(work, chain, mistake, reason)
+        await _publish_death_without_stop(work, case, entitlement, recipient)
 
 
 async def resume_chain(
@@ -252,6 +285,8 @@ async def iter_entitlements(work: UnitOfWork, recipient: BenefitRecipient) -> As
     """Yield each benefit granted to the person, with its case: from their own applications and from lists of
     recipients.
     """
+    for application in recipient.applications:  # First, so that a standing which is older than its case is a conflict.
+        await load_case(work, application)
     own = [await load_entitlement_with_case(work, application) for application in sorted(recipient.applications)]
     listed = [await load_listed_person_entitlement(work, list_id, recipient.mark) for list_id in recipient.lists]
     for case, entitlement in own + listed:

@@ -85,7 +85,7 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
         await stop_benefit_for_recorded_reasons(work, case, entitlement, [reason])
     elif not chain.ends_before(command.ground, command.since):
         await stop_chain(work, chain, reason, claims_paid_sum=claims)
-    if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground):
+    if recipient := await load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground):
         await stop_all_entitlements(work, recipient, reason)
     if len(work.pending_rows) == rows_before:
         same = entitlement.find_payment_stop(command.ground, command.since)
@@ -152,13 +152,13 @@ async def retract_ground_if_permanent(
     work: UnitOfWork, case: Case, entitlement: Entitlement, mistake: ReasonToStopBenefits, reason: str
 ) -> None:
     """Retract it on the person, and resume their other benefits."""
-    if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, mistake.ground):
+    if recipient := await load_recipient_if_stop_is_permanent(work, case, entitlement, mistake.ground):
         recipient.retract_mistaken_benefit_stop_reason(*mistake, work.now)
         await save_recipient_with_changed_stop_reasons(work, recipient)
         await resume_all_entitlements(work, recipient, mistake, reason)
 
 
-async def _load_recipient_if_stop_is_permanent(
+async def load_recipient_if_stop_is_permanent(
     work: UnitOfWork, case: Case, entitlement: Entitlement, code: str
 ) -> BenefitRecipient | None:
     """Return the benefit's recipient if the reason to stop payments is permanent, such as death.
