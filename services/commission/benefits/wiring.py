@@ -4,11 +4,11 @@ from services.commission.benefits.confirmation import domain as confirmation_dom
 from services.commission.benefits.entitlement import api as entitlement_api
 from services.commission.benefits.entitlement import domain as entitlement_domain
 from services.commission.benefits.entitlement import event_names as entitlement_event_names
-from services.commission.benefits.entitlement import handlers as entitlement_handlers
 from services.commission.benefits.entitlement import indexation_queue, spending
 from services.commission.benefits.entitlement.publish import entitlement_event_to_integration_events
 from services.commission.benefits.grant_budget import api as grant_budget_api
 from services.commission.benefits.grant_budget import call_budget
+from services.commission.benefits.grant_budget import handlers as grant_budget_handlers
 from services.commission.benefits.recipient_list import api as recipient_list_api
 from services.commission.benefits.recipient_list import domain as recipient_list_domain
 from services.commission.benefits.recipient_list import handlers as recipient_list_handlers
@@ -22,7 +22,7 @@ AREA = Area(
         grant_budget_api.router,
         entitlement_api.router,
         entitlement_api.entitlement_router,
-        entitlement_handlers.router,
+        grant_budget_handlers.router,
         recipient_list_api.router,
         recipient_list_handlers.router,
         stop_api.router,

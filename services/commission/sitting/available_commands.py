@@ -4,7 +4,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.benefits.entitlement.available_commands import DRY_RUN_BENEFIT_PLACEHOLDERS
+from services.commission.benefits.grant_budget.available_commands import DRY_RUN_BENEFIT_PLACEHOLDERS
 from services.commission.sitting import api, handlers
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem

@@ -337,6 +337,24 @@ class TestContracts:
         assert select_sums(statement["total"]) == {"committed": 600_000, "sent": 600_000}
         assert (statement["budget"], statement["unbudgeted"]) == (None, "600000.00")
 
+    @pytest.mark.parametrize("is_signed", [False, True])
+    async def test_first_budget_counts_the_years_earlier_grants(
+        self, office: CommissionDriver, is_signed: bool
+    ) -> None:
+        competition = await open_competition(office)
+        application, path = await competition.apply("600000.00"), f"/payments/{competition.provider}/statement"
+        await competition.finish(await competition.rank({application: (15, 15, 15)}))
+        if is_signed:
+            await competition.sign_contract(application)
+        await catch_up(office)
+        for year, amount, available in ((2027, "1", "1.00"), (2026, "500000", "-100000.00"), (2026, "600000", "0.00")):
+            budget = f"/budgets/{competition.provider}/{year}"
+            assert (await office.put(HEAD, budget, amount=amount)).is_success
+            assert (await office.get_json(HEAD, budget))["available"] == available
+        statement = await read(office, f"{path}?year=2026")
+        assert select_sums(statement["total"]) == {"committed": 600_000, "sent" if is_signed else "due": 600_000}
+        assert (statement["available"], statement["unbudgeted"]) == ("0.00", "0.00")
+
 
 class TestErasure:
     async def erase(self, district: District, person: UUID, *, forget_entries: bool = False) -> None:

@@ -28,8 +28,9 @@ ZERO_GRANT_SHARE = GrantShare(Decimal(0), is_final=True)
 class YearlyBudget(Aggregate):
     """A provider's budget for one year. Each sum is reserved when it is granted, so no grant exceeds the budget.
 
-    Only a takeover, a calculated benefit or a bank can overdraw it. A calculated benefit does so by indexation, or before
-    a coming year's amount is entered. A bank does so by paying a contract twice, or after its money was granted again.
+    Only a takeover, the grants from before its first amount, a calculated benefit or a bank can overdraw it.
+    A calculated benefit does so by indexation, or before a coming year's amount is entered. A bank does so by
+    paying a contract twice, or after its money was granted again.
 
     A budget that such money has opened `awaits_amount` until the head enters one, even zero.
 

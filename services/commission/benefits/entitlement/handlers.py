@@ -1,4 +1,4 @@
-"""Sets budgets, and grants or revokes a benefit when an official decides an application.
+"""Grants or revokes a benefit when an official decides an application.
 
 Granting checks for earlier grants, calculates the amount and reserves it in the budget.
 """
@@ -10,11 +10,9 @@ from typing import Annotated
 
 from fastapi import Path
 
-from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.case_benefit import calculate_benefit_of_case
 from services.commission.benefits.entitlement.chain_changes import ReservationChange
-from services.commission.benefits.entitlement.commands import SetBudget
 from services.commission.benefits.entitlement.corrected_stops import fit_stops_to_corrected_grant
 from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.benefits.entitlement.earlier_grants import (
@@ -54,29 +52,10 @@ from shared.case.money.payment_status import list_payment_months
 from shared.case.successors import get_year_that_grant_counts_for
 from shared.contracts.calculation import Calculation
 from shared.contracts.commission import Giving, Proposed
-from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import BenefitRules
-from shared.web.command_router import CommandRouter
-from shared.web.commands import ActorContext
 
 BudgetYear = Annotated[int, Path(ge=2000, le=2098)]
-router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/budgets/{provider}/{year}", tags=["budgets"])
-
-
-@router.command("", "Set a provider's budget for a year", roles=[Role.HEAD], method="PUT")
-async def set_budget(
-    work: UnitOfWork, acting: ActorContext, provider: str, year: BudgetYear, command: SetBudget
-) -> str:
-    acting.caller.require_service_provider_role(Role.HEAD, provider=provider)
-    acting.set_actor_role(work, Role.HEAD, provider=provider)
-    stream = YearlyBudget.create_id(provider, year)
-    if budget := await work.find_aggregate(YearlyBudget, stream):
-        budget.change_budget_amount(command.amount, acting.account, work.now)
-    else:
-        budget = YearlyBudget(provider, year, f"{command.amount:.2f}", acting.account, work.now)
-    work.save_aggregate(budget)
-    return stream
 
 
 async def grant_benefit(

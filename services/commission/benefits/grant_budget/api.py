@@ -7,8 +7,8 @@ from fastapi import APIRouter, Depends, Request
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.api import OfficialOrAuditorCaller
-from services.commission.benefits.entitlement.available_commands import offer_budget_commands
 from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.benefits.grant_budget.available_commands import offer_budget_commands
 from services.commission.benefits.grant_budget.budget_list import (
     build_provider_budgets_response,
     load_granting_providers,

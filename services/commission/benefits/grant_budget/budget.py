@@ -3,7 +3,7 @@ applications.
 
 A vote in favour earmarks the sum, so that the last signature on the sitting's protocol cannot fail for lack of money.
 The sum is reserved when the protocol becomes final, and released if the application loses its grant. If the year of the
-vote has no budget, no yearly limit is checked.
+vote has no budget, no yearly limit is checked, and the grant counts once that budget is entered.
 
 Benefits are not handled here: their money is reserved when an official grants them. A successor (a case that decides an
 application again) takes only the sum that the earlier cases' contracts do not cover.
@@ -26,6 +26,15 @@ from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.takeover import ContractTakenOver
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.runtime.priority import give_way
+
+CANDIDATES_FOR_BUDGET_SQL = """select subject from events
+  where type = 'ApplicationRegistered' and data::jsonb ->> 'provider' = $1
+    and (data::jsonb ->> 'anew_of' is not null or subject in (select subject from events where type = 'ApplicationDecided'
+      and (data::jsonb ->> 'happened_at')::timestamptz
+        between make_date($2, 1, 1) - 1 and make_date($2 + 1, 1, 1) + 1))
+  order by position"""
+"""Selects the cases with a vote in a year, in any time zone, and the successors for which a sum may be kept."""
 
 
 async def record_grants_in_budgets(work: UnitOfWork, cases: Iterable[Case]) -> None:
@@ -56,7 +65,7 @@ async def release_money_if_no_longer_granted(work: UnitOfWork, case: Case) -> No
 async def record_moved_money_in_budgets(work: UnitOfWork, case: Case) -> None:
     """Record what a contract takes after money has moved. That is a fact, so it may overdraw the budgets.
 
-    A yearly budget that was entered after the grant became final does not count it.
+    A yearly budget that an earlier release opened after the grant became final does not count it.
     """
     shares = await load_sums_taken_from_budget_by_case(work, [case])
     await record_granted_sums_in_call_budgets(work, shares, may_overdraw=True)
@@ -77,6 +86,19 @@ async def record_taken_over_contract_in_budgets(work: UnitOfWork, case: Case, am
     await save_budget(work, budget)
 
 
+async def record_earlier_grants_in_budget(work: UnitOfWork, provider: str, budget: YearlyBudget) -> None:
+    """Count what commissions granted in the budget's year before its amount was first entered. That may overdraw it."""
+    for row in await work.store.pool.fetch(CANDIDATES_FOR_BUDGET_SQL, provider, budget.year):
+        await give_way()
+        candidate = await load_case(work, row["subject"])
+        if not candidate.procedure.awards_sum:
+            continue
+        for case, share in (await load_sums_taken_from_budget_by_case(work, [candidate])).items():
+            if share.sum and case.application not in budget.grants:
+                overdrafts = {budget.id: budget.overdraft + share.sum}
+                await _record_granted_sum_in_yearly_budgets(work, case, share, overdrafts, may_overdraw=True)
+
+
 async def _record_granted_sums_in_budgets(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
     """An overdrawn budget accepts changes that together take no more, such as a kept sum's move to its successor."""
     await record_granted_sums_in_call_budgets(work, shares, may_overdraw=False)
@@ -92,13 +114,14 @@ async def _record_granted_sum_in_yearly_budgets(
 
     A sum that was kept for a successor stays in the year that kept it. If the commission also voted on the case in
     another year, remove the sum from that year's budget. `overdrafts` holds each budget's overdraft before the command.
+    A budget that it leaves out is not changed.
     """
     if not (budgets := await _load_yearly_budgets(work, case)):
         return
     kept, rest, last = await _load_kept_sums_by_year(work, case), share.sum, _list_years_of_votes(case)[-1]
     for year in [*sorted({*kept, *budgets} - {last}), last]:
         part = rest if year == last else min(rest, kept.get(year, Decimal(0)))
-        if budget := budgets.get(year):
+        if (budget := budgets.get(year)) and budget.id in overdrafts:
             overdraft = overdrafts[budget.id]
             if year != last:  # the kept sum may have been given back, and somebody else has it
                 own = budget.grants.get(case.application, ZERO_GRANT_SHARE).sum

@@ -7,10 +7,6 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
-from services.commission.benefits.entitlement.available_commands import (
-    DRY_RUN_BENEFIT_PLACEHOLDERS,
-    EXAMPLE_BUDGET_FOR_DRY_RUN,
-)
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.calculation import (
     calculate_benefit_as_voted,
@@ -21,11 +17,16 @@ from services.commission.benefits.entitlement.case_benefit import calculate_bene
 from services.commission.benefits.entitlement.covered_members import describe_members_covered_elsewhere
 from services.commission.benefits.entitlement.earlier_grants import find_earlier_grants
 from services.commission.benefits.entitlement.eligibility import list_possible_benefits
-from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id, set_budget
+from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id
 from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
 from services.commission.benefits.entitlement.schedule import CALCULATION_OBSTACLES
 from services.commission.benefits.entitlement.succession import find_earlier_entitlement
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
+from services.commission.benefits.grant_budget.available_commands import (
+    DRY_RUN_BENEFIT_PLACEHOLDERS,
+    EXAMPLE_BUDGET_FOR_DRY_RUN,
+)
+from services.commission.benefits.grant_budget.handlers import set_budget
 from services.commission.benefits.recipient_list.granting import get_benefit_occasion_date
 from services.commission.decisions.determination import api, hearing
 from services.commission.decisions.determination.departure_commands import (

@@ -18,7 +18,7 @@ from services.commission.payments.journal.posting import (
     merge_steps,
     split_balance,
 )
-from services.commission.payments.journal.sources import Step
+from services.commission.payments.journal.sources import Step, select_rows_of_command
 from services.commission.payments.outcome.domain import PaymentOutcomes
 
 
@@ -31,8 +31,7 @@ def post_contract(ledger: Ledger) -> ContractBalance | None:
     reports = sources.parse(PaymentOutcomes, PaymentOutcomes.create_id(application)) if contract else []
     replay, cause = _Replay(ledger), None
     for step in merge_steps(shares, contract, reports):
-        # Once a contract is in force, its share only follows its balance, in the same commit.
-        if not (replay.is_in_force and isinstance(step.event, YearlyBudget.GrantShareSet)):
+        if not (cause and replay.is_share_that_follows(step, cause)):
             if cause:
                 replay.post(cause)
             cause = step
@@ -57,6 +56,12 @@ class _Replay:
     @property
     def is_in_force(self) -> bool:
         return bool(self.contract and self.contract.orders)
+
+    def is_share_that_follows(self, step: Step, cause: Step) -> bool:
+        """Once a contract is in force, its share only follows its balance, unless a new budget begins to count it."""
+        if not (self.is_in_force and isinstance(step.event, YearlyBudget.GrantShareSet)):
+            return False
+        return get_fund_of_budget(step.row.stream) in self.shares or bool(select_rows_of_command([cause.row], step.row))
 
     def apply(self, step: Step) -> None:
         event = step.event

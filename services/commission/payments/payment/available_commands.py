@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.benefits.entitlement.available_commands import offer_budget_commands
 from services.commission.benefits.entitlement.payer import PayingProvider
+from services.commission.benefits.grant_budget.available_commands import offer_budget_commands
 from services.commission.benefits.stop import api as circumstances
 from services.commission.benefits.stop.handlers import (
     cancel_stop_reason_or_queue_for_confirmation,

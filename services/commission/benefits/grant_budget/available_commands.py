@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from services.commission.benefits.entitlement import handlers
+from services.commission.benefits.grant_budget import handlers
 from shared.web.available_commands.offer import CandidateCommand
 
 DRY_RUN_BENEFIT_PLACEHOLDERS = {"what": "-", "count": "1"}
