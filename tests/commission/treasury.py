@@ -14,6 +14,7 @@ from tests.commission.district import District
 from tests.commission.office import PREFIX, TOKEN_SIGNING_KEY, CommissionDriver
 
 IBAN = "KZ86125KZT5004100100"
+PAID_BY_TREASURY = "ТӨЛЕМЕҢІЗ: қазынашылық төлейді"
 
 
 @dataclass

@@ -12,6 +12,7 @@ from services.commission.benefits.grant_budget import handlers as grant_budget_h
 from services.commission.benefits.recipient_list import api as recipient_list_api
 from services.commission.benefits.recipient_list import domain as recipient_list_domain
 from services.commission.benefits.recipient_list import handlers as recipient_list_handlers
+from services.commission.benefits.recipient_list import takers
 from services.commission.benefits.recipient_list.publish import recipient_list_event_to_integration_events
 from services.commission.benefits.stop import api as stop_api
 from services.commission.benefits.stop import handlers as stop_handlers
@@ -35,6 +36,7 @@ AREA = Area(
         indexation_queue.EVENT_CLASSES_BY_STORED_NAME,
         spending.EVENT_CLASSES_BY_STORED_NAME,
         recipient_list_domain.EVENT_CLASSES_BY_STORED_NAME,
+        takers.EVENT_CLASSES_BY_STORED_NAME,
         confirmation_domain.EVENT_CLASSES_BY_STORED_NAME,
     ),
     publishers={

@@ -13,7 +13,7 @@ from services.commission.payments.journal import benefit_report_api
 from services.commission.payments.journal import checks_api as journal_checks_api
 from services.commission.payments.journal import domain as journal_domain
 from services.commission.payments.order import api as order_api
-from services.commission.payments.order import bank_table_api, takers
+from services.commission.payments.order import bank_table_api
 from services.commission.payments.outcome import domain as order_domain
 from services.commission.payments.oversight import api as oversight_api
 from services.commission.payments.oversight.projections import PAYMENT_REVIEW_PROJECTION
@@ -47,7 +47,6 @@ AREA = Area(
     event_classes=(
         payment_domain.EVENT_CLASSES_BY_STORED_NAME,
         order_domain.EVENT_CLASSES_BY_STORED_NAME,
-        takers.EVENT_CLASSES_BY_STORED_NAME,
         journal_domain.EVENT_CLASSES_BY_STORED_NAME,
     ),
     projections=(

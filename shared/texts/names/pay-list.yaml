@@ -14,6 +14,7 @@ sum-not-to-pay: {kk: "Төленбейтін сома, теңге", ru: "Не к
 stopped: {kk: "ТӨЛЕМЕҢІЗ: төлем тоқтатылған не азайтылған", ru: "НЕ ПЛАТИТЬ: выплата прекращена или уменьшена", en: "DO NOT PAY: the payment is stopped or reduced"}
 sent-back: {kk: "ТӨЛЕМЕҢІЗ: қайтарылғаны жазылған", ru: "НЕ ПЛАТИТЬ: записан возврат", en: "DO NOT PAY: its return is recorded"}
 account-replaced: {kk: "ТӨЛЕМЕҢІЗ: шот ауыстырылған", ru: "НЕ ПЛАТИТЬ: счёт заменён", en: "DO NOT PAY: the account was replaced"}
+taken-by-treasury: {kk: "ТӨЛЕМЕҢІЗ: қазынашылық төлейді", ru: "НЕ ПЛАТИТЬ: платит казначейство", en: "DO NOT PAY: the treasury pays it"}
 unknown-bank: {kk: Банк белгісіз, ru: Банк неизвестен, en: Unknown bank}
 signature: {kk: "Алған күні, қолы", ru: "Дата получения, подпись", en: "Date received, signature"}
 totals-note:

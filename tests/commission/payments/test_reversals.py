@@ -21,7 +21,7 @@ from tests.commission.confirmations import get_waiting_paths, hold_requests
 from tests.commission.district import IINS, District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.commission.successors import BENEFITS, get_entitlement, load_current_case, replace_grant
-from tests.commission.treasury import Treasury, name_pay_list
+from tests.commission.treasury import PAID_BY_TREASURY, Treasury, name_pay_list
 
 APRIL = "2016-04-01"
 
@@ -157,13 +157,18 @@ class TestReturnNamesItsPayment:
     async def test_line_of_an_earlier_release_finds_its_payment(
         self, district: District, treasury: Treasury, paid: UUID, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        def issue_without_ordinals(provider: str, number: int, lines: tuple[PayListLine, ...]) -> IssuedPayList:
-            return IssuedPayList(provider, number, tuple(line.model_copy(update={"payment": None}) for line in lines))
+        def issue_without_ordinals(
+            provider: str, number: int, lines: tuple[PayListLine, ...], **_: bool
+        ) -> IssuedPayList:
+            lines = tuple(line.model_copy(update={"payment": None}) for line in lines)
+            return IssuedPayList(provider, number, lines, can_be_taken=False)
 
         issue_without_ordinals.create_id = IssuedPayList.create_id  # type: ignore[attr-defined]
         monkeypatch.setattr("services.commission.payments.payment.pay_list_draft.IssuedPayList", issue_without_ordinals)
         await record_return(district, paid)
         await pay_again(district, paid)
+        assert await treasury.read(name_pay_list(district, 2))
+        assert await district.read_paid_sums(f"{district.payments_path}/pay-lists/2")
         assert await treasury.report(name_pay_list(district, 2), (1, "returned")) == []
         payments = (await get_entitlement(district, paid))["payments"]
         assert [(payment["number"], payment["returned"]) for payment in payments] == [(1, [APRIL]), (2, [APRIL])]
@@ -327,6 +332,27 @@ async def test_banks_tables_mark_the_rows_that_must_no_longer_be_paid(district: 
             2: None,
         }
         assert [IINS.index(row[1]) for row in await district.read_table_rows(path) if row[4]] == [2]
+
+
+async def test_banks_tables_mark_the_transfers_that_a_treasury_has_read(district: District) -> None:
+    await district.create_grant(0, "once", count="1000")
+    first = Treasury(district.office, (f"{district.code}-first/help",))
+    district.act = "second"
+    await district.create_grant(1, "once", count="1000")
+    await district.issue_pay_list()
+    district.unbanked.add(1)
+    listed = await district.create_approved_list([0, 1])
+    await district.pay_approved_list(listed, unbanked="cash")
+    of_list = Treasury(district.office, ((await district.office.load_case(listed)).registered.procedure,))
+    for treasury, order, table in (
+        (first, name_pay_list(district), f"{district.payments_path}/pay-lists/1"),
+        (of_list, f"/orders/lists/{listed}", f"/lists/{listed}/pay-list.xlsx"),
+    ):
+        assert len(await district.read_paid_sums(table)) == 2
+        assert await treasury.read(order) == await treasury.read(order) != []
+        rows = {IINS.index(row[1]): row for row in await district.read_table_rows(table)}
+        assert (rows[0][4], rows[0][8]) == (None, PAID_BY_TREASURY)
+        assert rows[1][4], "another procedure's line and cash are still the accountant's"
 
 
 class TestRepayments:

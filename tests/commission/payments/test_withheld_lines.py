@@ -8,7 +8,7 @@ from tests.commission.calculated import FIELDS, MONTHLY, apply, recalculate
 from tests.commission.district import District
 from tests.commission.office import EXECUTOR, CommissionDriver
 from tests.commission.successors import grant, load_current_case
-from tests.commission.treasury import IBAN, Treasury, name_pay_list
+from tests.commission.treasury import IBAN, PAID_BY_TREASURY, Treasury, name_pay_list
 
 
 @pytest.fixture
@@ -36,10 +36,10 @@ async def treasury(district: District, listed: UUID) -> Treasury:
 
 
 async def read_marks(district: District, treasury: Treasury) -> tuple[bool, bool]:
-    """Return whether the line is marked for the treasury, and in the table for the bank."""
+    """Return whether the line is marked for the treasury, and has a mark of its own in the table for the bank."""
     [line] = await treasury.read(name_pay_list(district))
     [row] = await district.read_table_rows(f"{district.payments_path}/pay-lists/1")
-    return "sent_back" in line, any(row[8:])
+    return "sent_back" in line, row[8] != PAID_BY_TREASURY
 
 
 @pytest.mark.parametrize(("outcomes", "sent"), [(["returned"], [(0, "119000.00")]), (["paid", "returned"], [])])

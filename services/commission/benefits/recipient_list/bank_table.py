@@ -55,7 +55,7 @@ CASH_COLUMN_WIDTHS = {
 CASH_ROW_HEIGHT_POINTS = 26
 TOTALS_SHEET_COLUMN_WIDTHS = (70, 16, 22)
 GROUPS_OUTSIDE_BANK_TOTALS = ("unknown-bank", "cash", "no-account", "erased", "not-to-pay")
-ReasonNotToPay = Literal["stopped", "sent-back", "account-replaced"]
+ReasonNotToPay = Literal["stopped", "sent-back", "account-replaced", "taken-by-treasury"]
 SheetRow = tuple[StreamedCellValue, ...]
 
 
@@ -69,6 +69,10 @@ class BankSpreadsheetRow(NamedTuple):
     sum: str
     address: str
     warning: ReasonNotToPay | None = None
+
+    def leave_to_treasury(self) -> BankSpreadsheetRow:
+        """The office still hands out cash, and needs that sheet for the signatures."""
+        return self if self.warning or self.cash or not self.number else self._replace(warning="taken-by-treasury")
 
 
 async def find_reason_not_to_pay(work: UnitOfWork, entitlement: Entitlement, ordinal: int) -> ReasonNotToPay | None:

@@ -82,6 +82,8 @@ class RecipientListPayment(Aggregate):
 
         People are left out for two reasons. Some have no bank account; `held_parts` holds the numbers of their batches.
         For the people in `returned`, the bank had returned another payment from the same account.
+
+        `can_be_taken`: a treasury that reads the order takes it. That is not so for the lists of earlier releases.
         """
 
         people: int
@@ -92,6 +94,7 @@ class RecipientListPayment(Aggregate):
         held: int = 0
         held_parts: tuple[int, ...] = ()
         returned: tuple[UUID, ...] = ()
+        can_be_taken: bool = False
 
     @staticmethod
     def create_id(application: UUID) -> str:
@@ -104,6 +107,7 @@ class RecipientListPayment(Aggregate):
         self.paid_at: datetime | None = None
         self.unbanked: UnbankedPeopleRule | None = None
         self.held_parts: tuple[int, ...] = ()
+        self.can_be_taken = False
         self.recalculated: Giving | None = None
         self.is_recalculated_after_payment = False
 
@@ -142,7 +146,9 @@ class RecipientListPayment(Aggregate):
         held: int,
         held_parts: tuple[int, ...],
         returned: tuple[UUID, ...],
+        can_be_taken: bool,
     ) -> None:
+        self.can_be_taken = can_be_taken
         self.withheld.update(returned)
         self.paid_at, self.unbanked, self.held_parts = at, unbanked, held_parts
 

@@ -134,7 +134,15 @@ async def pay_approved_recipient_list(
     held_count, held_parts = len(held) + len(due.returned), tuple(sorted(set(held.values())))
     people, returned = due.people - held_count, tuple(person.person for _, person in due.returned)
     payment.pay_recipient_list(
-        people, due.calculate_total(people), acting.account, at, rule, held_count, held_parts, returned
+        people,
+        due.calculate_total(people),
+        acting.account,
+        at,
+        rule,
+        held_count,
+        held_parts,
+        returned,
+        can_be_taken=True,
     )
     work.save_aggregate(payment)
     return str(application)

@@ -15,7 +15,9 @@ from services.commission.benefits.recipient_list.bank_table import (
 from services.commission.benefits.recipient_list.domain import RecipientListPayment
 from services.commission.benefits.recipient_list.refusals import RecipientListNotPaidYet
 from services.commission.benefits.recipient_list.shares import CHANGED_SHARES_SQL, load_recipient_list_payment
+from services.commission.benefits.recipient_list.takers import has_treasury_taken_lines
 from shared.case.case import Case
+from shared.contracts.payment_orders import build_recipient_list_order_path
 from shared.contracts.people import PeopleGranted, PeopleListed, PeopleProposed, part_of
 from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -39,16 +41,19 @@ async def load_payments_of_recipient_list(work: UnitOfWork, case: Case) -> Async
         raise RecipientListNotPaidYet
     each = payment.get_benefit(case).sum
     subjects = [part_of(case.application, part) for part in range(1, listed.parts + 1)]
+    is_taken = await has_treasury_taken_lines(
+        work, build_recipient_list_order_path(case.application), case.registered.procedure
+    )
     return (
         await _load_bank_rows_of_recipient_batches(
-            work, subjects[start : start + RECIPIENT_BATCHES_PER_QUERY], payment, each
+            work, subjects[start : start + RECIPIENT_BATCHES_PER_QUERY], payment, each, is_taken=is_taken
         )
         for start in range(0, len(subjects), RECIPIENT_BATCHES_PER_QUERY)
     )
 
 
 async def _load_bank_rows_of_recipient_batches(
-    work: UnitOfWork, subjects: list[str], payment: RecipientListPayment, each: str
+    work: UnitOfWork, subjects: list[str], payment: RecipientListPayment, each: str, *, is_taken: bool
 ) -> list[BankSpreadsheetRow]:
     """Return the rows of the bank's payment spreadsheet for these batches of recipients, read directly from the events' JSON.
 
@@ -74,7 +79,7 @@ async def _load_bank_rows_of_recipient_batches(
         number, name, account, address = [text or "" for text in keys.decrypt_texts(person, sealed)]
         is_cash = listed.get("account") is None and payment.unbanked == "cash"
         lines.append(BankSpreadsheetRow(number, name, account, is_cash, each, address, warnings.get(listed["person"])))
-    return lines
+    return [line.leave_to_treasury() for line in lines] if is_taken else lines
 
 
 async def _find_reasons_not_to_pay(

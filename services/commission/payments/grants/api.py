@@ -12,10 +12,10 @@ from services.commission.benefits.grant_budget.calls import (
     LatestCallDefinition,
     load_latest_call_definition,
 )
+from services.commission.benefits.recipient_list.takers import take_order
 from services.commission.payments.grants import queries, workbooks
 from services.commission.payments.grants.projections import CALL_APPLICATIONS_PROJECTION
 from services.commission.payments.grants.schemas import CallGrantsResponse, GrantStage, OtherStage
-from services.commission.payments.order.takers import take_order
 from shared.case.people.parties import is_caller_party_to_case
 from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part
 from shared.identity.roles import Role

@@ -10,11 +10,11 @@ from pydantic_core import from_json
 from services.commission.benefits.confirmation.handlers import load_confirmation_queue
 from services.commission.benefits.entitlement.payee import get_applicant_name
 from services.commission.benefits.grant_budget.calls import LatestCallDefinition
+from services.commission.benefits.recipient_list.takers import TakenOrder
 from services.commission.contract.values import ContractOrder
 from services.commission.payments.contract.money import ContractMoney, load_money_of_listed_contracts
 from services.commission.payments.grants.projections import PAGE_SQL, TOTALS_SQL
 from services.commission.payments.grants.schemas import CallGrant, GrantStage, GrantStageTotal
-from services.commission.payments.order.takers import TakenOrder
 from shared.case.case import Case
 from shared.case.excerpts import load_case_excerpts
 from shared.kernel.commands.unit_of_work import UnitOfWork

@@ -1,6 +1,6 @@
 """The route that downloads a pay list as a table for the bank."""
 
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator, Collection, Mapping
 
 from fastapi import APIRouter, Request, Response
 
@@ -14,6 +14,7 @@ from services.commission.benefits.recipient_list.bank_table import (
     build_bank_spreadsheet_response,
     find_reason_not_to_pay,
 )
+from services.commission.benefits.recipient_list.takers import has_treasury_taken_lines
 from services.commission.payments.order.pay_lists import PayListOrderLineSource
 from services.commission.payments.payment.domain import IssuedPayList
 from shared.case.people.read_access import (
@@ -21,6 +22,7 @@ from shared.case.people.read_access import (
     CasePart,
     require_may_read_case_part,
 )
+from shared.contracts.payment_orders import build_pay_list_order_path
 from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
@@ -48,25 +50,30 @@ async def download_pay_list(
 ) -> Response:
     require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
-    pay_list = await work.load_aggregate(
-        IssuedPayList, IssuedPayList.create_id((await load_payer(work, provider)).code, number)
-    )
+    payer = (await load_payer(work, provider)).code
+    pay_list = await work.load_aggregate(IssuedPayList, IssuedPayList.create_id(payer, number))
     await log_data_access(request, caller, {line.application for line in pay_list.lines}, resource=pay_list.id)
     source = PayListOrderLineSource(work, pay_list)
     warnings: dict[int, ReasonNotToPay | None] = {}
+    procedures: dict[int, str] = {}
     async for numbers in iter_releasing_chunks(work, range(1, len(pay_list.lines) + 1)):
-        benefits = await source.load_benefits(await source.load_lines(numbers))
+        lines = await source.load_lines(numbers)
+        procedures |= {line.line: line.case.registered.procedure for line in lines}
+        benefits = await source.load_benefits(lines)
         warnings |= {line: await find_reason_not_to_pay(work, *benefit) for line, benefit in benefits.items()}
+    order = build_pay_list_order_path(payer, number)
+    taken = {one for one in set(procedures.values()) if await has_treasury_taken_lines(work, order, one)}
+    taken_lines = {line for line, procedure in procedures.items() if procedure in taken}
     return build_bank_spreadsheet_response(
-        _iter_rows_for_bank_spreadsheet(pay_list, warnings), language, f"pay-list-{number}.xlsx"
+        _iter_rows_for_bank_spreadsheet(pay_list, warnings, taken_lines), language, f"pay-list-{number}.xlsx"
     )
 
 
 async def _iter_rows_for_bank_spreadsheet(
-    pay_list: IssuedPayList, warnings: Mapping[int, ReasonNotToPay | None]
+    pay_list: IssuedPayList, warnings: Mapping[int, ReasonNotToPay | None], taken_lines: Collection[int]
 ) -> AsyncIterator[list[BankSpreadsheetRow]]:
     """Yield the pay list's rows for the bank's spreadsheet. One batch is enough, because a pay list's length is limited."""
-    yield [
+    rows = [
         BankSpreadsheetRow(
             get_personal_text_or_empty(line.number),
             get_personal_text_or_empty(line.name),
@@ -78,3 +85,4 @@ async def _iter_rows_for_bank_spreadsheet(
         )
         for number, line in enumerate(pay_list.lines, 1)
     ]
+    yield [row.leave_to_treasury() if number in taken_lines else row for number, row in enumerate(rows, 1)]

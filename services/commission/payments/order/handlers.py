@@ -15,6 +15,7 @@ from services.commission.benefits.entitlement.recipient import BenefitRecipient
 from services.commission.benefits.entitlement.returns import make_returned_payments_due_again
 from services.commission.benefits.entitlement.updates import get_payee_pseudonym, save_entitlement_and_budget_on_exit
 from services.commission.benefits.entitlement.values import BankReport
+from services.commission.benefits.recipient_list.takers import derive_key_of_lines, take_order
 from services.commission.payments.order.contracts import ContractOrderLineSource, record_report_on_contract
 from services.commission.payments.order.lines import (
     BenefitPaymentReference,
@@ -24,7 +25,6 @@ from services.commission.payments.order.lines import (
     load_reported_payment_outcomes,
 )
 from services.commission.payments.order.pay_lists import PayListOrderLineSource
-from services.commission.payments.order.takers import take_order
 from services.commission.payments.outcome import refusals
 from services.commission.payments.outcome.commands import LineOutcome, ReportOutcomes
 from services.commission.payments.outcome.domain import PaymentOutcomes
@@ -71,6 +71,8 @@ async def record_payment_order_read(
         taker = await take_order(work, source.line.case.application, source.order_number, "treasury")
         if taker != "treasury" or not people:
             return taker
+    for procedure in sorted(order.procedures_to_take):
+        await take_order(work, derive_key_of_lines(order.path, procedure), 1, "treasury")
     agency = get_calling_payer_agency(caller)
     read = PaymentOrderRead(
         happened_at=work.now,

@@ -61,7 +61,8 @@ class PaymentOrderLineSource(Protocol):
 class PaymentOrder:
     """A payment order, limited to the lines that one reader may see. `line_numbers` lists those lines in ascending order.
 
-    `closed_lines` are the lines of a contract that a treasury must not pay.
+    `closed_lines` are the lines of a contract that a treasury must not pay. `procedures_to_take` are those of a
+    list, whose lines a treasury takes by reading the order.
     """
 
     path: str
@@ -70,6 +71,7 @@ class PaymentOrder:
     line_numbers: Sequence[int]
     source: PaymentOrderLineSource
     closed_lines: frozenset[int] = frozenset()
+    procedures_to_take: frozenset[str] = frozenset()
 
 
 PaymentOrderLoader = Callable[[UnitOfWork, Collection[str] | None], Awaitable[PaymentOrder]]

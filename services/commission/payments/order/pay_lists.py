@@ -18,8 +18,8 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 
 APPLICATIONS_OF_PROCEDURES_SQL = (
-    "select subject from events where subject = any($1::text[]) and type = 'ApplicationRegistered'"
-    " and data::json ->> 'procedure' = any($2::text[])"
+    "select subject, data::json ->> 'procedure' as procedure from events where subject = any($1::text[])"
+    " and type = 'ApplicationRegistered' and data::json ->> 'procedure' = any($2::text[])"
 )
 PAYMENT_ORDINALS_ON_PAY_LIST_SQL = """select stream, count(*) filter (where type = 'entitlement.paid') as ordinal,
     min((data::json #>> '{share,part}')::int) filter (where version = 1) as part
@@ -81,12 +81,15 @@ async def load_payment_order_for_pay_list(
     """Return the payment order for a pay list, with only the lines of these `procedures` (None means all)."""
     pay_list = await work.load_aggregate(IssuedPayList, IssuedPayList.create_id(provider, number))
     applications = [str(line.application) for line in pay_list.lines]
-    visible = set(applications)
+    visible, to_take = set(applications), frozenset[str]()
     if procedures is not None:
         rows = await work.store.pool.fetch(APPLICATIONS_OF_PROCEDURES_SQL, applications, list(procedures))
         visible = {row["subject"] for row in rows}
+        to_take = frozenset(row["procedure"] for row in rows if pay_list.can_be_taken)
     if not (numbers := [place for place, application in enumerate(applications, 1) if application in visible]):
         raise NotFound
     drawn_at = (await load_pay_list_register(work, provider)).lists[number - 1].at
     path = build_pay_list_order_path(provider, number)
-    return PaymentOrder(path, provider, drawn_at, numbers, PayListOrderLineSource(work, pay_list))
+    return PaymentOrder(
+        path, provider, drawn_at, numbers, PayListOrderLineSource(work, pay_list), procedures_to_take=to_take
+    )

@@ -91,7 +91,10 @@ async def load_payment_order_for_recipient_list(
         raise NotFound
     source = await load_line_source(work, case, payment)
     numbers = range(1, source.last_lines[-1] + 1)
-    return PaymentOrder(order.path, case.registered.provider, payment.paid_at, numbers, source)
+    to_take = frozenset([case.registered.procedure] if payment.can_be_taken else ())
+    return PaymentOrder(
+        order.path, case.registered.provider, payment.paid_at, numbers, source, procedures_to_take=to_take
+    )
 
 
 async def load_line_source(work: UnitOfWork, case: Case, payment: RecipientListPayment) -> RecipientListOrderLineSource:

@@ -40,20 +40,24 @@ class PayListLine(SensitiveModel):
 
 
 class IssuedPayList(Aggregate):
-    """One numbered pay list of a provider, with a line for each payee."""
+    """One numbered pay list of a provider, with a line for each payee.
+
+    `can_be_taken`: a treasury that reads the order takes it. That is not so for the lists of earlier releases.
+    """
 
     class PayListIssued(Aggregate.Created):
         provider: str
         number: int
         lines: tuple[PayListLine, ...]
+        can_be_taken: bool = False
 
     @staticmethod
     def create_id(provider: str, number: int) -> str:
         return f"pay-list:{provider}:{number}"
 
     @event(PayListIssued)
-    def __init__(self, provider: str, number: int, lines: tuple[PayListLine, ...]) -> None:
-        self.lines = lines
+    def __init__(self, provider: str, number: int, lines: tuple[PayListLine, ...], can_be_taken: bool) -> None:
+        self.lines, self.can_be_taken = lines, can_be_taken
 
 
 class PayListSummary(NamedTuple):

@@ -54,7 +54,7 @@ class PayListDraft:
         total = sum(Decimal(line.sum) for line in lines)
         self.register.add_pay_list_to_register(len(lines), f"{total:.2f}", self.by, self.work.now)
         self.work.save_aggregate(self.register)
-        self.work.save_aggregate(IssuedPayList(self.provider, number, lines))
+        self.work.save_aggregate(IssuedPayList(self.provider, number, lines, can_be_taken=True))
         return str(number)
 
     async def _pay_line(self, case: Case, entitlement: Entitlement, payout: PayoutSums) -> None:
