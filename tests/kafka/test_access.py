@@ -327,7 +327,7 @@ class TestKafkaOverTls:
         self, admin: KafkaCluster, brokers: TlsBroker, tmp_path: Path, extra_variables: dict[str, str]
     ) -> None:
         with pytest.raises(
-            RequirementsNotMet, match=r"cannot log in as admin at .* over SASL_\w+; check .*, KAFKA_TLS and KAFKA_CA$"
+            RequirementsNotMet, match=r"cannot log in as admin at .* over SASL_\w+; .*check .*, KAFKA_TLS and KAFKA_CA$"
         ):
             await create_kafka_topics(
                 build_settings(admin, tmp_path, KAFKA_BOOTSTRAP=f"127.0.0.1:{brokers.tls}", **extra_variables)
