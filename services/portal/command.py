@@ -12,11 +12,11 @@ from services.portal.agencies.questions import fetch_questions_to_agencies
 from services.portal.api_client import CASE_HANDLING_SERVICES, ApiError, none_if_forbidden_or_not_found
 from services.portal.api_types import AvailableCommandResponse, Problem
 from services.portal.cases.calculations import fetch_calculations
+from services.portal.cases.complaining import COMPLAINT_COMMANDS
 from services.portal.cases.known_applicant import offer_known_applicant
 from services.portal.cases.merits import fetch_merits
 from services.portal.cases.receipt_time import REGISTERING_COMMANDS, ask_for_one_date
 from services.portal.cases.state import fetch_case_commands, fetch_case_state
-from services.portal.disputes.complaint import COMPLAINT_COMMANDS
 from services.portal.document_ids import find_document
 from services.portal.expertise.forms import (
     DRAFT_DIGEST_INPUT,

@@ -18,6 +18,7 @@ from services.portal.agencies import pages as agencies
 from services.portal.api_client import ApiError
 from services.portal.cases import case_file, draft, home_visits, known_applicant
 from services.portal.cases.case import case_page
+from services.portal.cases.complaining import fetch_links_to_complain
 from services.portal.cases.delivery import pages as delivery
 from services.portal.cases.documents import download_attachment, download_case_document, download_receipt, receipt_page
 from services.portal.cases.incomplete import pages as incomplete
@@ -29,7 +30,6 @@ from services.portal.cookies import HostCookiesMiddleware
 from services.portal.copy_mark import detect_copy
 from services.portal.demonstration import examples, playback, stories
 from services.portal.demonstration.access import detect_demo_installation
-from services.portal.disputes.complaint import fetch_links_to_complain
 from services.portal.evaluation import pages as evaluation
 from services.portal.expertise import routes as expertise
 from services.portal.form_limits import (

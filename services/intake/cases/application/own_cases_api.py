@@ -1,12 +1,11 @@
 """The route by which applicants find their cases, to complain, while the cabinet is down."""
 
 from typing import Annotated
-from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
-from pydantic import BaseModel
 
 from services.intake.access import INTAKE_API_PREFIX
+from services.intake.cases.application.schemas import OwnCaseListItem
 from services.intake.identity.account.accounts import load_account_by_id
 from shared.case.loading import load_case
 from shared.case.people.representation import can_act_for_applicant
@@ -16,11 +15,6 @@ from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading
 
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
-
-
-class OwnCaseListItem(BaseModel):
-    id: UUID
-    number: str
 
 
 @router.get("/accounts/me/applications", summary="The numbers of the cases in which the caller may act")

@@ -106,6 +106,11 @@ class ApplicationDocumentResponse(Document):
     title: str = Field(examples=["Business plan"])
 
 
+class OwnCaseListItem(BaseModel):
+    id: UUID
+    number: str
+
+
 @published_as("ApplicationShown")
 class ApplicationResponse(BaseModel):
     """An application. `state` is "running" or the outcome of the case. `version` is the value to send in If-Match."""
