@@ -39,6 +39,7 @@ from reglament.storage.installation_kind import read_stored_kind
 from reglament.storage.pending_restore import require_no_pending_restore
 from reglament.storage.postgres import open_postgres
 from reglament.storage.postgres_tools import PostgresTools
+from reglament.storage.restoration import read_restoration
 from shared.contracts.services import SERVICES
 from shared.identity.tokens import load_private_key
 from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
@@ -84,6 +85,10 @@ async def create_backup(
             await _require_restorable_kind(home, cluster)
         if not keys:
             await _require_demo(home, cluster)
+        if await read_restoration(cluster) == "copy" and is_present(folder / "services"):
+            raise BackupOrRestoreError(
+                f"this is a copy, and {folder} may hold its original's backup; choose a new folder"
+            )
         tools = await PostgresTools.choose_and_warn(cluster)
         with lock_backup_folder(folder), _use_staging_folder(folder) as staging:
             shared = [backup / "services" for backup in earlier or [folder]]

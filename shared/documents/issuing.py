@@ -22,7 +22,7 @@ from shared.documents.pdf_merge import append_pdf_pages
 from shared.documents.published import build_subject_id_for_legal_act, load_act_document_settings
 from shared.documents.rendering import PdfDocument, render_pdf, render_pdf_in_thread, render_pdfs
 from shared.documents.requisites import find_party_official_details
-from shared.documents.seal import add_system_signature_to_pdf
+from shared.documents.seal import add_system_signature_to_pdf, choose_seal_secret
 from shared.documents.templates import CURRENT_TEMPLATE_VERSION, get_built_in_templates_folder
 from shared.documents.values import add_certificates_to_signature_lines
 from shared.eds.command_signer import CommandSignatureRecorder
@@ -260,7 +260,8 @@ async def build_signed_pdf_for_download(
     else:
         file = await render_pdf_in_thread(copy_without_signatures(document))
     signed = await add_stored_signatures_to_document(work, document, issued)
-    return add_system_signature_to_pdf(await asyncio.to_thread(append_signature_page_to_pdf, file, signed), secret)
+    seal = choose_seal_secret(secret, is_copy=work.vault.restoration.is_copy)
+    return add_system_signature_to_pdf(await asyncio.to_thread(append_signature_page_to_pdf, file, signed), seal)
 
 
 def build_pdf_file_name(kind: str, number: str) -> str:

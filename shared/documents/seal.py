@@ -34,6 +34,11 @@ class PdfChangedAfterSigning(Exception):
     """The PDF was changed after it was issued."""
 
 
+def choose_seal_secret(secret: bytes, *, is_copy: bool) -> bytes:
+    """A copy for trials has its original's secret, but the original must not call the copy's documents genuine."""
+    return secret + b"copy" if is_copy else secret
+
+
 def derive_pdf_signing_public_key(secret: bytes) -> str:
     """Return the installation's public key in hexadecimal.
 

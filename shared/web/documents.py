@@ -16,6 +16,7 @@ from shared.documents.rendering import PdfDocument
 from shared.documents.seal import (
     PdfChangedAfterSigning,
     PdfSystemSignatureMissing,
+    choose_seal_secret,
     derive_pdf_signing_public_key,
     verify_pdf_system_signature,
 )
@@ -128,3 +129,11 @@ async def _record_document_issued(work: UnitOfWork, digest: str, location: str) 
 
 def issues_specimens(request: Request) -> bool:
     return get_service_node(request).issues_specimens
+
+
+def is_copy_for_trials(request: Request) -> bool:
+    return get_service_node(request).vault.restoration.is_copy
+
+
+def get_seal_secret(request: Request) -> bytes:
+    return choose_seal_secret(request.app.state.secret, is_copy=is_copy_for_trials(request))

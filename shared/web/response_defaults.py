@@ -3,6 +3,8 @@
 No response is ever 304 Not Modified, because a case can become overdue while its version stays the same.
 """
 
+import re
+
 from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
@@ -13,7 +15,7 @@ OUTDATED_TOKEN_ASGI_SCOPE_KEY = "reglament.token_outdated"  # noqa: S105 - not a
 
 class ResponseDefaultsMiddleware:
     """Serves HEAD through the GET route, and adds `Cache-Control: no-store` unless the route sets that header
-    itself.
+    itself. A copy for trials names its files so.
     """
 
     def __init__(self, app: ASGIApp) -> None:
@@ -27,6 +29,7 @@ class ResponseDefaultsMiddleware:
         async def send_with_defaults(message: Message) -> None:
             if message["type"] == "http.response.start":
                 MutableHeaders(scope=message).setdefault("Cache-Control", "no-store")
+                _mark_file_of_copy(scope, MutableHeaders(scope=message))
                 if inner_scope.get(OUTDATED_TOKEN_ASGI_SCOPE_KEY):
                     MutableHeaders(scope=message)[OUTDATED_TOKEN_HEADER] = "true"
             await send({**message, "body": b""} if is_head and "body" in message else message)
@@ -36,3 +39,9 @@ class ResponseDefaultsMiddleware:
         finally:
             if "route" in inner_scope:
                 scope["route"] = inner_scope["route"]  # the request log needs the route
+
+
+def _mark_file_of_copy(scope: Scope, headers: MutableHeaders) -> None:
+    node = getattr(scope["app"].state, "node", None)
+    if node and node.vault.restoration.is_copy and (disposition := headers.get("Content-Disposition")):
+        headers["Content-Disposition"] = re.sub('filename="?', r"\g<0>COPY-", disposition)

@@ -8,6 +8,7 @@ import pytest
 
 from reglament.client.client import Client
 from reglament.storage.home import InstallationHome
+from shared.documents.seal import derive_pdf_signing_public_key
 from tests.faults.process import SystemProcess
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.support.agencies import add_agency
@@ -79,6 +80,9 @@ async def test_copy_is_marked_and_rejects_the_tokens_of_its_original(original, t
         assert response.status_code == 401
         assert "a copy of the system for trials" in (await operator.http.get("/login?lang=en")).text
         assert "cannot replace" in (await run(home, "confirm-restore")).stderr
+        assert "choose a new folder" in (await run(home, "backup", original.with_name("backup"))).stderr
+        seal = (await operator.get("/api/intake/v1/papers/key"))["key"]
+        assert seal != derive_pdf_signing_public_key(InstallationHome.open(original).secret)
         await run(home, "backup", tmp_path / "backup")
     assert "It is a copy" in (await run(tmp_path / "again", "restore", tmp_path / "backup")).stderr
 

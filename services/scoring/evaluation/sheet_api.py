@@ -41,7 +41,7 @@ from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading
-from shared.web.documents import issues_specimens
+from shared.web.documents import get_seal_secret, issues_specimens
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 
@@ -294,7 +294,7 @@ async def _load_yearly_total_scores(request: Request, body: UUID, part: str) -> 
 
 async def _render_sealed_pdf(request: Request, *forms: PrintableSheet) -> bytes:
     pdf = await asyncio.to_thread(render_pdf, *forms, specimen=issues_specimens(request))
-    return add_system_signature_to_pdf(pdf, request.app.state.secret)
+    return add_system_signature_to_pdf(pdf, get_seal_secret(request))
 
 
 def _build_download_response(content: bytes, media_type: str, name: str) -> Response:

@@ -15,6 +15,7 @@ stopped: {kk: "ТӨЛЕМЕҢІЗ: төлем тоқтатылған не аза
 sent-back: {kk: "ТӨЛЕМЕҢІЗ: қайтарылғаны жазылған", ru: "НЕ ПЛАТИТЬ: записан возврат", en: "DO NOT PAY: its return is recorded"}
 account-replaced: {kk: "ТӨЛЕМЕҢІЗ: шот ауыстырылған", ru: "НЕ ПЛАТИТЬ: счёт заменён", en: "DO NOT PAY: the account was replaced"}
 taken-by-treasury: {kk: "ТӨЛЕМЕҢІЗ: қазынашылық төлейді", ru: "НЕ ПЛАТИТЬ: платит казначейство", en: "DO NOT PAY: the treasury pays it"}
+copy-for-trials: {kk: "ТӨЛЕМЕҢІЗ: жүйенің сынақ көшірмесі", ru: "НЕ ПЛАТИТЬ: пробная копия системы", en: "DO NOT PAY: a copy of the system for trials"}
 unknown-bank: {kk: Банк белгісіз, ru: Банк неизвестен, en: Unknown bank}
 signature: {kk: "Алған күні, қолы", ru: "Дата получения, подпись", en: "Date received, signature"}
 totals-note:

@@ -42,6 +42,14 @@ async def read_marks(district: District, treasury: Treasury) -> tuple[bool, bool
     return "sent_back" in line, row[8] != PAID_BY_TREASURY
 
 
+async def test_table_of_a_copy_pays_nobody(district: District, listed: UUID, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(district.office.node.vault.restoration, "is_copy", True)
+    path = f"{district.payments_path}/pay-lists/1"
+    [row] = await district.read_table_rows(path)
+    assert (row[4] or None, row[8]) == (None, "ТӨЛЕМЕҢІЗ: жүйенің сынақ көшірмесі")
+    assert "filename=COPY-pay-list-1" in (await district.office.get(EXECUTOR, path)).headers["Content-Disposition"]
+
+
 @pytest.mark.parametrize(("outcomes", "sent"), [(["returned"], [(0, "119000.00")]), (["paid", "returned"], [])])
 async def test_return_of_a_reduced_line_blocks_the_account_only_if_it_was_paid(
     district: District, listed: UUID, treasury: Treasury, outcomes: list[str], sent: list[tuple[int, str]]

@@ -21,6 +21,7 @@ from shared.web.command_request import (
     begin_unit_of_work_for_reading,
     log_data_access,
 )
+from shared.web.documents import is_copy_for_trials
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 
@@ -48,6 +49,7 @@ async def download_pay_list(
         await load_payments_of_recipient_list(work, case),
         language,
         f"pay-list-{application}.xlsx",
+        is_copy=is_copy_for_trials(request),
     )
 
 

@@ -55,7 +55,7 @@ CASH_COLUMN_WIDTHS = {
 CASH_ROW_HEIGHT_POINTS = 26
 TOTALS_SHEET_COLUMN_WIDTHS = (70, 16, 22)
 GROUPS_OUTSIDE_BANK_TOTALS = ("unknown-bank", "cash", "no-account", "erased", "not-to-pay")
-ReasonNotToPay = Literal["stopped", "sent-back", "account-replaced", "taken-by-treasury"]
+ReasonNotToPay = Literal["stopped", "sent-back", "account-replaced", "taken-by-treasury", "copy-for-trials"]
 SheetRow = tuple[StreamedCellValue, ...]
 
 
@@ -85,10 +85,12 @@ async def find_reason_not_to_pay(work: UnitOfWork, entitlement: Entitlement, ord
 
 
 def build_bank_spreadsheet_response(
-    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, file_name: str
+    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, file_name: str, *, is_copy: bool
 ) -> StreamingResponse:
     """Return a response that streams the spreadsheet for the bank while it is built, so that proxies do not time out."""
     headers = {"Content-Disposition": f"attachment; filename={file_name}"}
+    if is_copy:
+        batches = ([row._replace(warning="copy-for-trials") for row in rows] async for rows in batches)
     content = stream_bank_spreadsheet(batches, language)
     return StreamingResponse(content, media_type=XLSX_MEDIA_TYPE, headers=headers)
 

@@ -28,6 +28,7 @@ from shared.web.access import allow_roles
 from shared.web.command_execution import build_event_actor, get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.commands import ActorContext, FilterText
+from shared.web.documents import is_copy_for_trials
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
@@ -141,7 +142,9 @@ async def _serve_orders(
     request: Request, caller: Caller, orders: list[queries.OrderToPay], language: Language
 ) -> Response:
     await log_data_access(request, caller, {one.money.case.application for one in orders})
-    content = await asyncio.to_thread(workbooks.write_orders_workbook, orders, language)
+    content = await asyncio.to_thread(
+        workbooks.write_orders_workbook, orders, language, is_copy=is_copy_for_trials(request)
+    )
     return _serve_workbook(content, "orders-to-pay.xlsx")
 
 

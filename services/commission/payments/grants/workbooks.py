@@ -125,8 +125,11 @@ def _convert_answer(field: FormColumn, stored: str, language: Language) -> Strea
     return format_answer(field, stored, language)
 
 
-def write_orders_workbook(orders: Iterable[OrderToPay], language: Language) -> bytes:
+def write_orders_workbook(orders: Iterable[OrderToPay], language: Language, *, is_copy: bool) -> bytes:
     cells = [_build_order_cells(one, language) for one in sorted(orders, key=lambda one: bool(one.downloaded_at))]
+    if is_copy:
+        marked = {"sum": "", "warning": get_display_name_for_code("pay-list", "copy-for-trials", language)}
+        cells = [tuple((dict(zip(ORDER_COLUMN_WIDTHS, row, strict=True)) | marked).values()) for row in cells]
     title = get_display_name_for_code("grants", "to-pay", language)
     return _write_workbook(title, _name_columns(ORDER_COLUMN_WIDTHS, language), cells)
 

@@ -26,6 +26,7 @@ from shared.contracts.payment_orders import build_pay_list_order_path
 from shared.kernel.commands.chunks import iter_releasing_chunks
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
+from shared.web.documents import is_copy_for_trials
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 
@@ -65,7 +66,10 @@ async def download_pay_list(
     taken = {one for one in set(procedures.values()) if await has_treasury_taken_lines(work, order, one)}
     taken_lines = {line for line, procedure in procedures.items() if procedure in taken}
     return build_bank_spreadsheet_response(
-        _iter_rows_for_bank_spreadsheet(pay_list, warnings, taken_lines), language, f"pay-list-{number}.xlsx"
+        _iter_rows_for_bank_spreadsheet(pay_list, warnings, taken_lines),
+        language,
+        f"pay-list-{number}.xlsx",
+        is_copy=is_copy_for_trials(request),
     )
 
 

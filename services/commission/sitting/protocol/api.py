@@ -43,6 +43,7 @@ from shared.web.commands import PlausibleDatetime, Sha256HexDigest
 from shared.web.documents import (
     PDF_ROUTE_OPTIONS,
     build_pdf_response,
+    get_seal_secret,
     issues_specimens,
     register_verification_code,
     serve_pdf_with_verification_code,
@@ -101,7 +102,7 @@ async def download_protocol_packet(sitting: UUID, request: Request, caller: Sitt
     protocol = await add_act_templates_and_office_details(work, protocol)
     packet = await asyncio.to_thread(build_protocol_packet, loaded_sitting, protocol, file, annexes)
     name = build_pdf_file_name("protocol-packet", loaded_sitting.drafted_protocol.number)
-    return build_pdf_response(add_system_signature_to_pdf(packet, secret), name)
+    return build_pdf_response(add_system_signature_to_pdf(packet, get_seal_secret(request)), name)
 
 
 @router.get(

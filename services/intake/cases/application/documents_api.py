@@ -21,7 +21,6 @@ from services.intake.cases.application.queries_api import (
 from services.intake.cases.application.receipt import OneTimeCodeOnReceipt
 from services.intake.cases.application.revocation_links import list_revocation_links
 from services.intake.identity.account import accounts
-from services.intake.identity.account.login import get_installation_secret
 from shared.case.case import Case
 from shared.case.disputes.remedies import describe_remedies_against_refusal, find_refusal
 from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part, require_read_access
@@ -44,6 +43,7 @@ from shared.web.documents import (
     DocumentVerificationResponse,
     PrintableDocumentListItem,
     build_document_list_item,
+    get_seal_secret,
     issues_specimens,
     serve_pdf,
     serve_pdf_with_verification_code,
@@ -65,7 +65,7 @@ verification_router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/papers", tags=["pap
     dependencies=[Depends(allow_anyone)],
 )
 async def get_document_verification_key(request: Request) -> DocumentVerificationKeyResponse:
-    return DocumentVerificationKeyResponse(key=derive_pdf_signing_public_key(get_installation_secret(request)))
+    return DocumentVerificationKeyResponse(key=derive_pdf_signing_public_key(get_seal_secret(request)))
 
 
 @verification_router.post(
@@ -76,7 +76,7 @@ async def get_document_verification_key(request: Request) -> DocumentVerificatio
 )
 async def verify_issued_document(request: Request, file: UploadFile) -> DocumentVerificationResponse:
     """Verify an uploaded PDF. No login is needed and nothing is stored."""
-    return verify_document(await file.read(), get_installation_secret(request))
+    return verify_document(await file.read(), get_seal_secret(request))
 
 
 @router.get("/{application}/papers", name="printable", summary="List the documents I can print")
