@@ -11,4 +11,4 @@ async def detect_copy(visit: PortalRequestContext) -> None:
     app_state = visit.request.app.state
     if not hasattr(app_state, "is_copy"):
         with suppress(ApiError):
-            app_state.is_copy = (await visit.api.read("/api/intake/v1/restoration"))["state"] == "copy"
+            app_state.is_copy = (await visit.api.read("/api/intake/v1/restoration")).get("state") == "copy"

@@ -26,6 +26,8 @@ PATH_PATTERN = re.compile(rf"(?<![\w./-])(?:{'|'.join(TOP_FOLDERS)})/[\w./*-]*[\
 VARIABLE_PATTERN = re.compile(r"[A-Z][A-Z0-9_]+")
 POSTGRES_NAMES = {"pg_dumpall", "plan_cache_mode"}
 """PostgreSQL's own names that only the docs mention."""
+REMOVED_NAMES = {"cash_apart", "confirms_receipt", "marked_apart", "must_be_delivered"}
+"""The parameters that an upgrade page tells programs to remove."""
 
 
 @cache
@@ -232,7 +234,7 @@ def test_python_names_in_the_docs_exist() -> None:
     quoted = {name for page in PAGES for name in re.findall(r"`([\w.]+)`", strip_code_blocks(page.read_text()))}
     names = {word for name in quoted for word in name.split(".") if re.search(r"[a-z][A-Z_]", word)}
     assert names
-    assert names - known - {path.stem for path in files} - POSTGRES_NAMES == set()
+    assert names - known - {path.stem for path in files} - POSTGRES_NAMES - REMOVED_NAMES == set()
 
 
 def test_configuration_page_lists_exactly_the_variables_in_use() -> None:

@@ -11,6 +11,7 @@ RUN_COMMANDS_WITHOUT_GUARD = {
     "shared.web.command_request": "it applies the guard",
     "shared.web.command_execution": "it is called by the modules listed here",
     "services.intake.agencies.disclosure.api": "the system records that an agency was given names",
+    "services.intake.disputes.complaint.registering": "the system registers a complaint whose filing passed the guard",
     "shared.web.documents": "the system records that a document was issued",
     "services.commission.benefits.stop.upload": "its handler checks every person itself",
     "services.commission.payments.journal.subscription": "the system keeps the totals of an erased person",

@@ -14,7 +14,7 @@ NOTHING_TO_DO = "Nothing is waiting for you now"
 async def open_work(responses, query=""):
     """Open the page at noon on 10 March 2026, as an official with every role that has work.
 
-    The portal asks only once in its life whether it serves a demo, so that request is left out.
+    The portal asks only once in its life whether it serves a demo or a copy, so those requests are left out.
     """
     intake = responses["/api/intake/v1/current-work"]
     if isinstance(intake, list):
@@ -24,7 +24,7 @@ async def open_work(responses, query=""):
     browser = portal_browser(api, session=make_token("head executor chancellery secretary chair", "abai"))
     page = PlainPage(browser)
     await page.goto(f"/work?lang=en&{query}")
-    return page, [path for _, path, _ in requests if "/demonstration/" not in path]
+    return page, [path for _, path, _ in requests if not path.endswith(("/clock", "/restoration"))]
 
 
 def list_row_links(page):

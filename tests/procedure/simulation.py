@@ -7,6 +7,7 @@ from uuid import UUID
 
 from reglament.examples.format import (
     CASE_OUTCOME_BY_ENDING_ACTION,
+    HEARING_ACTIONS,
     WAIT_FOR_ESCALATION_ACTION,
     ExampleCase,
     ScriptedCaseAction,
@@ -21,6 +22,7 @@ from shared.procedure import calls
 from shared.procedure.editions import PublishedEdition
 from shared.procedure.kinds import DECISION_OUTCOMES, STEP_KINDS
 
+ACTIONS_WITHOUT_STEP = (WAIT_FOR_ESCALATION_ACTION, *HEARING_ACTIONS)
 SIGNERS: tuple[str, ...] = ("member-1", "member-2")
 UNUSED_REGISTRATION = cast("ApplicationRegistered", None)
 """A stand-in for the registration event, whose own fields the simulation never reads."""
@@ -38,7 +40,7 @@ class SimulatedCase:
         )
         for act in example_case.acts:
             is_payment_after_end = act.do == "pay" and self.case.progress.ended
-            if act.do == WAIT_FOR_ESCALATION_ACTION or act.refused_with or is_payment_after_end:
+            if act.do in ACTIONS_WITHOUT_STEP or act.refused_with or is_payment_after_end:
                 continue
             self._perform_act(act)
             self._complete_automatic_steps(self.parse_instant(act.at))

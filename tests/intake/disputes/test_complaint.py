@@ -120,7 +120,7 @@ def test_retracted_decision_leaves_the_complaint_as_it_was_unless_it_was_satisfi
 def test_page_and_queue_count_a_deadline_by_the_corrected_calendar() -> None:
     story = CaseOfToday().bring_to_decision().grant()
     story.add(build_complaint("2026-05-04 10:00"), "intake")
-    [shown] = build_complaints_response(story.case, "en").items
+    [shown] = build_complaints_response(story.case, (), "en").items
     queued = {row["due"] for row in story.build_queue_rows()}
     assert (shown.pass_on_by, shown.answer_by) == (local_time("2026-05-08 18:30"), local_time("2026-05-13 18:30"))
     assert shown.pass_on_by in queued
