@@ -52,12 +52,23 @@ class TestDeadLetteredRecord:
         assert (await self._discard(counter, record)).status_code == 404
 
     async def test_event_that_a_case_lacks_cannot_be_discarded(self, counter: IntakeClient) -> None:
-        """Even the case's registration may be a dead letter too."""
-        envelope = (("ce_source", b"commission"), ("ce_subject", str(uuid4()).encode()), ("ce_sequence", b"1"))
+        application = str(await counter.register_application())
+        envelope = (("ce_source", b"commission"), ("ce_subject", application.encode()), ("ce_sequence", b"1"))
         record = await self._create_dead_letter(counter, INVALID_RECORD._replace(headers=envelope))
         refused = await self._discard(counter, record)
         assert (refused.status_code, refused.json()["code"]) == (409, "case-depends-on-dead-letter")
         assert len((await counter.get("/records/parked", Role.AUDITOR)).json()) == 1
+
+    async def test_event_cannot_be_discarded_while_its_registration_is_a_dead_letter(
+        self, counter: IntakeClient
+    ) -> None:
+        envelope = (("ce_source", b"commission"), ("ce_subject", str(uuid4()).encode()), ("ce_sequence", b"1"))
+        record = await self._create_dead_letter(counter, INVALID_RECORD._replace(headers=envelope))
+        await counter.node.store.pool.execute(
+            "insert into parked_records(cluster, topic, part, offs, reason, raw)"
+            " select cluster, 'ApplicationRegistered', part, offs, reason, raw from parked_records"
+        )
+        assert (await self._discard(counter, record)).json()["code"] == "case-depends-on-dead-letter"
 
     async def test_handler_cannot_skip_an_event_of_a_case(self, counter: IntakeClient) -> None:
         path = f"{PREFIX}/parked/intake-reactions/{await counter.register_application()}/{uuid4()}"
