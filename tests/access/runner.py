@@ -21,6 +21,8 @@ API_NAMES = ("intake", "expertise", "commission", "notification", "cabinet", "sc
 NEW_ACCESS_LOG_ENTRIES_SQL = "select account, subject, route, roles, agency::text from openings where position > $1"
 MAX_COMPARISONS = 3
 """Two answers may differ because the installation has moved on between them."""
+REFUSALS_OF_ADMITTED_OPERATOR = ("account-of-citizen", "operator-may-not-set-password")
+"""The scene's account is a citizen's, which only the server's token manages. These come after the check of the role."""
 MOMENT_PATTERN = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+")
 
 
@@ -180,7 +182,7 @@ def _is_admitted(operation: Operation, answer: Answer) -> bool:
     """
     if operation.is_read and get_expectation(operation).has_example:
         return answer.status < 300
-    return answer.status not in (401, 403)
+    return answer.status not in (401, 403) or answer.code in REFUSALS_OF_ADMITTED_OPERATOR
 
 
 async def fetch_operations(installation: Installation) -> list[Operation]:

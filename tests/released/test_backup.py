@@ -249,21 +249,25 @@ async def assert_unfinished_cases_continue(restored: RestoredInstallation) -> No
     for step in json.loads((restored.release / "next.json").read_text()):
         if "at" in step:
             await restored.people["operator"].put("/api/demonstration/v1/clock", {"now": step["at"]})
-        caller, body = await restored.client_for(step["who"]), step["said"]
-        if step.get("signed"):
-            body = await signing.add_signature(caller, restored.numbers[step["who"]], step["path"], body)
         try:
-            await caller.command(step["path"], body)
+            await send_step(restored, step)
         except Answered as refusal:
             code = refusal.problem["code"]
             refusals.append(f"{step['path']} answers {refusal.status} {code}")
             if code == "nobody-can-be-paid":  # A returned payment waits until the account is entered again.
-                await caller.command(f"{step['then'][1]}/account", {"iban": IBAN}, method="PUT")
+                await restored.people["executor"].command(f"{step['then'][1]}/account", {"iban": IBAN}, method="PUT")
                 await confirm_payments(restored)
-            await caller.command(step["path"], body | FIELDS_REQUIRED_SINCE.get(code, {}))
+            await send_step(restored, step, **FIELDS_REQUIRED_SINCE.get(code, {}))
         if step["who"] == "executor":
             await confirm_payments(restored)
     assert_only_corrections_differ(restored.release, "commands", refusals)
+
+
+async def send_step(restored: RestoredInstallation, step: dict[str, Any], **fields: object) -> None:
+    caller, body = await restored.client_for(step["who"]), step["said"] | fields
+    if step.get("signed"):
+        body = await signing.add_signature(caller, restored.numbers[step["who"]], step["path"], body)
+    await caller.command(step["path"], body)
 
 
 async def confirm_payments(restored: RestoredInstallation) -> None:

@@ -69,7 +69,7 @@ async def test_page_shows_a_complaint_as_received_until_late_events_have_arrived
         )
 
     async def is_registered():
-        return all('data-complaint="open"' in page and "will follow" not in page for page in await read_pages())
+        return all('data-complaint="registered"' in page and "will follow" not in page for page in await read_pages())
 
     await eventually(is_registered)
 
