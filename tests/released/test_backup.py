@@ -18,6 +18,7 @@ import pytest_asyncio
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name
 from deploy.postgres.session import open_session
+from reglament import work_check
 from reglament.client.client import Answered, Client
 from reglament.client.verify import Verification
 from reglament.demo import signing
@@ -184,6 +185,17 @@ async def test_released_streams_fit_the_snapshots_schemas(restored: RestoredInst
     assert aggregates or restored.release == RELEASES[0]  # That one had no benefits.
     for schema, aggregate in aggregates:
         assert vars(schema.deserialize(schema.serialize(aggregate))) == vars(aggregate)
+
+
+@EVERY_RELEASE
+async def test_check_names_the_busy_offices_that_lack_officials(
+    restored: RestoredInstallation, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def list_offices(needed: int) -> set[str]:
+        monkeypatch.setattr(work_check, "MIN_CONFIRMING_OFFICIALS", needed)
+        return {line.name for line in await work_check.check_second_officials(EmbeddedPostgres(restored.home))}
+
+    assert await list_offices(needed=2) < await list_offices(needed=100)
 
 
 async def find_changed_responses(restored: RestoredInstallation) -> list[str]:
