@@ -42,6 +42,6 @@ class ResponseDefaultsMiddleware:
 
 
 def _mark_file_of_copy(scope: Scope, headers: MutableHeaders) -> None:
-    node = getattr(scope["app"].state, "node", None)
-    if node and node.vault.restoration.is_copy and (disposition := headers.get("Content-Disposition")):
+    disposition, node = headers.get("Content-Disposition"), getattr(scope["app"].state, "node", None)
+    if disposition and node and node.vault.restoration.is_copy:
         headers["Content-Disposition"] = re.sub('filename="?', r"\g<0>COPY-", disposition)
