@@ -43,7 +43,8 @@ async def resume_session(visit: PortalRequestContext) -> None:
 async def _end_session_if_idle(visit: PortalRequestContext) -> None:
     """End an official's session an hour after they last opened a page or sent a form.
 
-    The API cannot see that, because an open page's live updates keep renewing the session. They do not ask for HTML by name.
+    The API cannot see that, because an open page's live updates keep renewing the session.
+    Only a page that the user opens has `text/html` in its Accept header.
     """
     if not visit.is_official:
         return

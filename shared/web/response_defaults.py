@@ -15,7 +15,7 @@ OUTDATED_TOKEN_ASGI_SCOPE_KEY = "reglament.token_outdated"  # noqa: S105 - not a
 
 class ResponseDefaultsMiddleware:
     """Serves HEAD through the GET route, and adds `Cache-Control: no-store` unless the route sets that header
-    itself. A copy for trials names its files so.
+    itself. On a copy for trials, it starts each download's file name with `COPY-`.
     """
 
     def __init__(self, app: ASGIApp) -> None:

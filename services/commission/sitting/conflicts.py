@@ -1,8 +1,7 @@
 """Recuses commission members who have a conflict of interest, and checks that the sitting can finish without them.
 
 A member who is a party to a case is recused from that case, and neither signs nor approves the sitting's protocol.
-A member who registered or checked a case is recused too. That member signs but does
-not approve.
+A member who registered or checked a case is recused too. That member signs but does not approve.
 """
 
 from collections.abc import Iterable

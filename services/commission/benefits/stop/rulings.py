@@ -1,4 +1,4 @@
-"""Leaves a satisfied complaint that releases money among the requests to confirm."""
+"""Queues for a second official the money that a satisfied complaint releases."""
 
 from collections.abc import Awaitable, Callable, Iterable
 from uuid import UUID, uuid5

@@ -22,7 +22,7 @@ async def when_repayment_is_demanded_then_apply_it(work: UnitOfWork, row: EventR
 
 
 async def when_demand_is_cancelled_then_lift_it(work: UnitOfWork, row: EventRow) -> None:
-    """That waits for a second official."""
+    """Queue the lifting for a second official."""
     case = await load_case(work, row.subject or "")
     ruling = case.events[row.id]
     body = ruling.body

@@ -57,7 +57,7 @@ async def register_complaint(
 ) -> None:
     """Give the complaint its number, deadlines and receipt. Every refusal is raised before anything is saved.
 
-    Whoever was told that their complaint is received is no longer sent to the counter.
+    A complaint that `has_waited` skips the limits on online complaints, because its author was told that it is received.
     """
     require_case_accepts_complaints(case)
     rule = get_complaint_law_in_force(case, request.received_at)

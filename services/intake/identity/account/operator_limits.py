@@ -12,9 +12,10 @@ def require_right_to_set_password(caller: Caller) -> None:
 
 
 def has_right_to_manage(caller: Caller, account: Account) -> bool:
-    """A code would open the holder's cabinet, and their e-mail address receives their notices.
+    """Return whether the caller may issue the account's password code or set its e-mail address.
 
-    A role does not lift this for somebody with cases, because the operator can give it to anybody.
+    Either would show the holder's cases to an operator. A role alone is not enough, because an operator can give one
+    to anybody.
     """
     is_only_official = bool(account.official_roles) and not account.related_application_ids
     return is_only_official or caller.account == SERVER_TOKEN_ACCOUNT
