@@ -3,9 +3,8 @@
 It reads intake's database directly, because the command must also work while the services are stopped.
 """
 
-import asyncpg
-
 from deploy.postgres.provision import PostgresCluster, get_database_name
+from deploy.postgres.requirements import CONNECTION_ERRORS
 from deploy.postgres.session import open_session
 from deploy.requirements import ServerRequirement
 from reglament.editions_check import check_published_benefit_amounts
@@ -24,7 +23,7 @@ async def check_benefit_amounts(cluster: PostgresCluster) -> list[ServerRequirem
     try:
         async with open_session(cluster.build_database_dsn(get_database_name("intake"))) as connection:
             edition_rows = await connection.fetch(SELECT_EDITION_EVENTS_SQL)
-    except OSError, asyncpg.PostgresError, asyncpg.InterfaceError:
+    except CONNECTION_ERRORS:
         return []
     try:
         editions = [
